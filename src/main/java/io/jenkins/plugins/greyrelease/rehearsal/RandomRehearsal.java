@@ -66,6 +66,7 @@ public final class RandomRehearsal implements ReleaseHooks {
     private final Invariants invariants;
     private final Deque<RandomRelease.Death> deaths;
     private int checks;
+    private boolean hasBegun;
     private ControllerProcess life;
     private Release release;
     private ReleaseJournal.Entry entry;
@@ -244,8 +245,15 @@ public final class RandomRehearsal implements ReleaseHooks {
         }
     }
 
+    /** As in Jenkins, which stores it. */
+    @Override
+    public boolean hasBegun() {
+        return hasBegun;
+    }
+
     @Override
     public void event(ReleaseEvent event) {
+        hasBegun |= event.kind() == ReleaseEvent.Kind.STARTED;
         progress.log(recorder.at(), event.cluster().map(c -> "[" + c + "] ").orElse("") + event.text());
         if (entry != null) {
             entry.event(event);

@@ -34,6 +34,11 @@ public abstract class ForwardingHooks implements ReleaseHooks {
     }
 
     @Override
+    public boolean hasBegun() {
+        return hooks.hasBegun();
+    }
+
+    @Override
     public void changed() {
         hooks.changed();
     }

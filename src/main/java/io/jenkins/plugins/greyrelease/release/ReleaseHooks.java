@@ -25,6 +25,14 @@ public interface ReleaseHooks {
     }
 
     /**
+     * Whether an earlier process is known to have begun this release. It then waits for clusters that do not answer
+     * even if none of the others has it: its labels may be in those alone.
+     */
+    default boolean hasBegun() {
+        return false;
+    }
+
+    /**
      * What speaks against beginning; then the release is refused. Called before anything is changed, and not for a
      * release that goes on.
      *

@@ -94,6 +94,11 @@ public interface StepEnvironment {
         return true;
     }
 
+    /** Whether the step has begun its release already, for example before a restart. */
+    default boolean hasBegunRelease() {
+        return false;
+    }
+
     /** Starts a release, or attaches to the one that is under way. */
     Release release(ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy);
 

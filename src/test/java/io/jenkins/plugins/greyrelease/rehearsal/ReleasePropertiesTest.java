@@ -22,8 +22,9 @@ class ReleasePropertiesTest {
         LongStream drawn = LongStream.range(0, Long.getLong("grey.stories", 600))
                 .map(story -> Long.getLong("grey.firstStory", 0) + story);
         // 4276: a cluster is scaled up after its end. 11433: the next process meets a refusal, and one error in the
-        // only cluster that has the release.
-        return LongStream.concat(drawn, LongStream.of(4276, 11433)).distinct();
+        // only cluster that has the release. 17243, 19521: that cluster does not answer the next process.
+        return LongStream.concat(drawn, LongStream.of(4276, 11433, 17243, 19521))
+                .distinct();
     }
 
     /**

@@ -85,11 +85,18 @@ final class ReleaseEnvironment implements StepEnvironment {
         }
     }
 
+    @Override
+    public boolean hasBegunRelease() {
+        synchronized (saved) {
+            return saved.release != null;
+        }
+    }
+
     /** Until the release has begun, only the clusters that the run may use. */
     @Override
     public Fleet fleet() {
         Fleet fleet = setting.fleet().get();
-        return saved.release != null
+        return hasBegunRelease()
                 ? fleet
                 : KnownFleet.of(
                         fleet, saved.clusters(), names -> setting.rules().problems(saved.run, saved.namespace, names));

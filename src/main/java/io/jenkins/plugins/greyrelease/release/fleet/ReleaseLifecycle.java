@@ -270,6 +270,7 @@ final class ReleaseLifecycle implements Release {
         opening = choice;
         id = open.release();
         log.named(id);
+        opener.begun();
         places = open.places().values();
         config = ConfigChanges.of(spec, places);
         FleetState state = open.state();

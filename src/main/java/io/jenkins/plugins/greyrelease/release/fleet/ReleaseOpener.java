@@ -46,6 +46,7 @@ final class ReleaseOpener {
     private String told = "";
 
     private int opened;
+    private boolean hasBegun;
     private boolean closed;
     /** Whether the release to roll back was no longer under way. */
     private volatile boolean gone;
@@ -88,6 +89,11 @@ final class ReleaseOpener {
         return other().map(ReleaseLifecycle::detach).orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
+    /** Notes that the release has begun, for when it is opened again. */
+    void begun() {
+        hasBegun = true;
+    }
+
     /** Leaves these clusters out from now on. */
     void leaveOut(List<ExcludedCluster> clusters) {
         clusters.stream().map(ExcludedCluster::cluster).forEach(without::add);
@@ -99,7 +105,8 @@ final class ReleaseOpener {
                 ? new SupersededRelease(engine, spec, choice == IfBusyChoice.TAKE_BACK_THERE)
                         .find()
                         .thenApply(found -> found.orElseGet(() -> new ReleaseStart.Result.Gone()))
-                : new ReleaseStart(engine, spec.without(without), engine.ids().next(5)).open();
+                : new ReleaseStart(engine, spec.without(without), engine.ids().next(5), hasBegun || hooks.hasBegun())
+                        .open();
         opening.whenComplete((result, failure) -> serial.execute(() -> {
             if (closed) {
                 return;
@@ -165,8 +172,9 @@ final class ReleaseOpener {
             return;
         }
         if (!unanswered.underWay() && ++opened >= MOST_OPENINGS) {
-            refused("not begun: asked " + MOST_OPENINGS + " times, and a cluster still does not answer as it should: "
-                    + problems + ". Mend it or leave the cluster out, then run again");
+            refused("asked " + MOST_OPENINGS + " times, and a cluster still does not answer as it should: " + problems
+                    + ". This run has changed nothing. Mend the cluster or leave it out, then run again; a release"
+                    + " that an earlier run has left there then goes on");
             return;
         }
         boolean returns = spec.change() instanceof Change.Earlier

@@ -175,8 +175,9 @@ public final class PreflightAnswers {
      *
      * @param other describes each of {@link #others}
      * @param fleet the clusters that there are
+     * @param hasBegun whether the release is known to have begun
      */
-    Optional<Result> obstacle(Function<InProgress, String> other, Fleet fleet) {
+    Optional<Result> obstacle(Function<InProgress, String> other, Fleet fleet, boolean hasBegun) {
         if (underWay.isEmpty() && !missed.isEmpty()) {
             String release = release(missed.get(0));
             return Optional.of(new Result.Missed(
@@ -193,7 +194,19 @@ public final class PreflightAnswers {
             return Optional.of(
                     new Result.Busy(ids.first(), others.stream().map(other).toList()));
         }
-        return ids.isEmpty() ? beginning(fleet) : goingOn(ids.first());
+        if (!ids.isEmpty()) {
+            return goingOn(ids.first());
+        }
+        return hasBegun && waitsForSilent() ? Optional.of(unanswered(true)) : beginning(fleet);
+    }
+
+    /**
+     * Whether a release that has begun waits although no cluster that answers has it. A return to an earlier version
+     * waits only if none answers at all.
+     */
+    private boolean waitsForSilent() {
+        boolean others = silent().size() < takingPart.size();
+        return gone.isEmpty() && !silent().isEmpty() && !(others && spec.change() instanceof Change.Earlier);
     }
 
     private Optional<Result> beginning(Fleet fleet) {

@@ -70,13 +70,13 @@ public record ReleaseForecast(
                 extensions,
                 "plan",
                 ProcessProof.NONE);
-        return new ReleaseStart(engine, spec, ids.next(5)).open().thenCompose(result -> {
+        return new ReleaseStart(engine, spec, ids.next(5), false).open().thenCompose(result -> {
             if (!(result instanceof ReleaseStart.Result.Missed missed)) {
                 return withConfig(result);
             }
             String remark = String.join(", ", missed.clusters()) + ": what is left there of release " + missed.release()
                     + ", which ended without it, is rolled back first; then it gets the same";
-            return new ReleaseStart(engine, spec.without(missed.clusters()), ids.next(5))
+            return new ReleaseStart(engine, spec.without(missed.clusters()), ids.next(5), false)
                     .open()
                     .thenCompose(ReleaseForecast::withConfig)
                     .thenApply(others -> others.with(List.of(remark)));

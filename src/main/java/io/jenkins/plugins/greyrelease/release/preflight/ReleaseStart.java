@@ -37,13 +37,16 @@ public final class ReleaseStart {
     private final ReleaseSpec spec;
     private final String newId;
     private final ImageSources supply;
+    private final boolean hasBegun;
     private final String nothing;
 
-    public ReleaseStart(ProcessContext engine, ReleaseSpec spec, String newId) {
-        this(engine, spec, newId, "");
+    /** @param hasBegun whether the release is known to have begun, whatever the clusters that answer say */
+    public ReleaseStart(ProcessContext engine, ReleaseSpec spec, String newId, boolean hasBegun) {
+        this(engine, spec, newId, hasBegun, "");
     }
 
-    private ReleaseStart(ProcessContext engine, ReleaseSpec spec, String newId, String nothing) {
+    private ReleaseStart(ProcessContext engine, ReleaseSpec spec, String newId, boolean hasBegun, String nothing) {
+        this.hasBegun = hasBegun;
         this.nothing = nothing;
         this.engine = engine;
         this.spec = spec;
@@ -66,7 +69,7 @@ public final class ReleaseStart {
          * Some clusters do not answer, or answer with an error: the release can neither begin nor go on now.
          *
          * @param clusters which
-         * @param underWay whether the release is under way in those that do
+         * @param underWay whether the release is under way in those that do, or is known to have begun
          */
         record Unanswered(List<String> problems, List<String> clusters, boolean underWay) implements Result {}
 
@@ -139,7 +142,7 @@ public final class ReleaseStart {
             return CompletableFuture.completedFuture(end.result());
         }
         return found instanceof RollbackTargetSearch.Found.Spec known
-                ? new ReleaseStart(engine, known.spec(), newId, known.nothing()).preflight(clusters, absent)
+                ? new ReleaseStart(engine, known.spec(), newId, hasBegun, known.nothing()).preflight(clusters, absent)
                 : preflight(clusters, absent);
     }
 
@@ -188,7 +191,7 @@ public final class ReleaseStart {
         return new Result.Unanswered(
                 List.of(cause.getMessage()),
                 List.of(),
-                answers.stream().anyMatch(PreflightResult.InProgress.class::isInstance));
+                hasBegun || answers.stream().anyMatch(PreflightResult.InProgress.class::isInstance));
     }
 
     /** Which clusters are left out, as the records of the answering clusters say; only read if that matters. */
@@ -208,7 +211,7 @@ public final class ReleaseStart {
 
     private CompletableFuture<Result> judge(
             Map<String, FleetMember> clusters, PreflightAnswers answers, Map<String, String> others) {
-        return answers.obstacle(busy -> others.get(busy.cluster()), engine.fleet())
+        return answers.obstacle(busy -> others.get(busy.cluster()), engine.fleet(), hasBegun)
                 .map(CompletableFuture::completedFuture)
                 .orElseGet(() -> IdlePatch.refused(spec, clusters.values(), answers.takingPart())
                         .thenCompose(refused -> refused.map(CompletableFuture::completedFuture)

@@ -104,6 +104,11 @@ public final class ReleaseRun implements ReleaseHooks {
         return host.by();
     }
 
+    @Override
+    public boolean hasBegun() {
+        return host.hasBegunRelease();
+    }
+
     /** What is released. */
     public ReleaseSpec spec() {
         return spec;

@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ManagedReleasesTest {
     private static final String RUN = "shop/cart#7";
@@ -341,6 +343,44 @@ class ManagedReleasesTest {
 
         assertThat(after.outcome.status()).isEqualTo(Status.ABORTED);
         assertAllOn("cart:v1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, SUCCESS, cart:v2", "true, ABORTED, cart:v1"})
+    void afterARestartItWaitsForTheOnlyClusterInWhichItHasBegun(boolean aborted, Status status, String endsOn) {
+        Run run = new Run(rig);
+        run.judge = label -> new CompletableFuture<>();
+        ManagedRelease managed = begin(run);
+        rig.until(() -> run.blocks.size() == 1);
+        rig.ports.get("gd9-a").down();
+        restart();
+        Run after = new Run(rig);
+
+        controller.resume(id -> true);
+        ManagedRelease resumed = controller.attend(managed.id(), RUN, StepCatalog.CANARY_BATCH, arguments(), after);
+        if (aborted) {
+            resumed.command(Command.ABORT, "Ann");
+        }
+        rig.time.advance(java.time.Duration.ofHours(1));
+        assertThat(after.outcome).isNull();
+        assertThat(after.log).anyMatch(line -> line.contains("not every cluster answers") && line.contains("gd9-a"));
+        rig.ports.get("gd9-a").up();
+        rig.until(() -> after.outcome != null);
+
+        assertThat(after.outcome.status()).isEqualTo(status);
+        assertAllOn(endsOn);
+    }
+
+    @Test
+    void aReleaseThatHasNotBegunGivesUpAClusterThatDoesNotAnswer() {
+        rig.ports.get("gd9-a").down();
+        Run run = new Run(rig);
+        begin(run);
+
+        rig.until(() -> run.outcome != null);
+
+        assertThat(run.outcome.status()).isEqualTo(Status.REFUSED);
+        assertThat(run.outcome.message()).contains("asked 20 times", "gd9-a", "This run has changed nothing");
     }
 
     @Test
