@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.rehearsal.invariants;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -12,20 +13,47 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /** The watched apps of one cluster by namespace, name and label: a change is shown to those whom it may concern. */
 final class AppIndex {
     /** Only looked up in. */
-    private final Map<String, List<AppView>> byKey = new HashMap<>();
-    /** The few labels by which apps are found here. */
-    private final Set<String> labelKeys = new TreeSet<>();
+    private final Map<String, Namespace> namespaces = new HashMap<>();
+
+    private static final class Namespace {
+        private final Map<String, List<AppView>> byName = new HashMap<>();
+        /** By the few labels that find an app here, then by their values. */
+        private final Map<String, Map<String, List<AppView>>> byLabel = new TreeMap<>();
+        /** Apps whose selector names no label's value. */
+        private final List<AppView> others = new ArrayList<>();
+
+        void named(String name, Set<AppView> touched) {
+            touched.addAll(byName.getOrDefault(name, List.of()));
+        }
+
+        void labelled(ObjectMeta pod, Set<AppView> touched) {
+            touched.addAll(others);
+            Map<String, String> labels = pod.getLabels();
+            if (labels != null) {
+                for (Map.Entry<String, Map<String, List<AppView>>> each : byLabel.entrySet()) {
+                    touched.addAll(each.getValue().getOrDefault(labels.get(each.getKey()), List.of()));
+                }
+            }
+        }
+    }
 
     void add(AppView view) {
-        String namespace = view.app().namespace();
-        put(named(namespace, view.app().name()), view);
-        view.label().ifPresent(each -> labelKeys.add(each.getKey()));
-        put(view.label().map(each -> labelled(namespace, each)).orElse(namespace), view);
+        Namespace there = namespaces.computeIfAbsent(view.app().namespace(), first -> new Namespace());
+        apps(there.byName, view.app().name()).add(view);
+        view.label()
+                .map(label ->
+                        apps(there.byLabel.computeIfAbsent(label.getKey(), first -> new HashMap<>()), label.getValue()))
+                .orElse(there.others)
+                .add(view);
+    }
+
+    private static List<AppView> apps(Map<String, List<AppView>> index, String key) {
+        return index.computeIfAbsent(key, first -> new ArrayList<>());
     }
 
     /** Each once, in an order that depends on the change and the order of {@link #add} alone. */
@@ -42,44 +70,19 @@ final class AppIndex {
     }
 
     private void collect(HasMetadata object, Set<AppView> touched) {
-        String namespace = object.getMetadata().getNamespace();
+        Namespace there = namespaces.get(object.getMetadata().getNamespace());
+        if (there == null) {
+            return;
+        }
         if (object instanceof Deployment deployment) {
-            touched.addAll(of(named(namespace, deployment.getMetadata().getName())));
-            labels(namespace, deployment.getSpec().getTemplate().getMetadata().getLabels(), touched);
+            there.named(object.getMetadata().getName(), touched);
+            there.labelled(deployment.getSpec().getTemplate().getMetadata(), touched);
         } else if (object instanceof ReplicaSet set) {
-            labels(namespace, set.getSpec().getTemplate().getMetadata().getLabels(), touched);
-        } else if (object instanceof Pod pod) {
-            labels(namespace, pod.getMetadata().getLabels(), touched);
+            there.labelled(set.getSpec().getTemplate().getMetadata(), touched);
+        } else if (object instanceof Pod) {
+            there.labelled(object.getMetadata(), touched);
         } else if (object instanceof HorizontalPodAutoscaler hpa) {
-            touched.addAll(of(named(namespace, hpa.getSpec().getScaleTargetRef().getName())));
+            there.named(hpa.getSpec().getScaleTargetRef().getName(), touched);
         }
-    }
-
-    private void labels(String namespace, Map<String, String> labels, Set<AppView> touched) {
-        touched.addAll(of(namespace));
-        if (labels != null) {
-            for (String key : labelKeys) {
-                String value = labels.get(key);
-                if (value != null) {
-                    touched.addAll(of(labelled(namespace, Map.entry(key, value))));
-                }
-            }
-        }
-    }
-
-    private List<AppView> of(String key) {
-        return byKey.getOrDefault(key, List.of());
-    }
-
-    private void put(String key, AppView view) {
-        byKey.computeIfAbsent(key, k -> new ArrayList<>()).add(view);
-    }
-
-    private static String named(String namespace, String name) {
-        return namespace + "/" + name;
-    }
-
-    private static String labelled(String namespace, Map.Entry<String, String> label) {
-        return namespace + "/" + label.getKey() + "=" + label.getValue();
     }
 }

@@ -77,7 +77,7 @@ final class AppPods {
         return counts;
     }
 
-    void took(StoredChange<?> change) {
+    void took(StoredChange<?> change, boolean byUs) {
         if (!(change.before() instanceof Pod before) || !isAvailable(before)) {
             return;
         }
@@ -88,7 +88,7 @@ final class AppPods {
         boolean isolated = !going
                 && Selector.matches(selector, before.getMetadata().getLabels())
                 && !Selector.matches(selector, after.getMetadata().getLabels());
-        if (isolated || !scaledAway && !AppView.isByUs(change) && (going || !isReady(after))) {
+        if (isolated || !scaledAway && !byUs && (going || !isReady(after))) {
             lost.addLast(new Lost(time.elapsed(), owner(before)));
         }
     }

@@ -34,6 +34,8 @@ final class AppView {
     private boolean editedByOthers;
     private boolean deletedByOthers;
     private boolean changedByUs;
+    /** Of the change that was seen last. */
+    private boolean byUs;
 
     AppView(SimulatedApi api, WatchedApp app, Scheduler time) {
         this.api = api;
@@ -137,6 +139,7 @@ final class AppView {
 
     /** Takes a change in, whether it matters or not; before anything is asked about it. */
     void see(StoredChange<?> change) {
+        byUs = isByUs(change);
         boolean there = change.after() != null;
         if (change.object() instanceof Deployment deployment) {
             keep(deployments, deployment, there && isOurs(deployment));
@@ -181,8 +184,7 @@ final class AppView {
 
     /** Remembers what later checks need; called after the checks of this change. */
     void took(StoredChange<?> change) {
-        pods.took(change);
-        boolean byUs = isByUs(change);
+        pods.took(change, byUs);
         changedByUs |= byUs;
         if (change.object() instanceof Deployment deployment) {
             if (!byUs && isStable(deployment) && isGoing(change)) {
@@ -199,7 +201,7 @@ final class AppView {
     }
 
     private void took(StoredChange<?> change, Deployment before, Deployment after) {
-        if (!isByUs(change)) {
+        if (!byUs) {
             boolean scaled =
                     !after.getSpec().getReplicas().equals(before.getSpec().getReplicas());
             if (scaled && isStable(after) && isExtra(after)) {
@@ -236,10 +238,14 @@ final class AppView {
     }
 
     /**
-     * Whether a release made the change, and not a controller or a person. What moves an app to another cluster counts
-     * as a person: there it is the pods of both clusters that matter.
+     * Whether a release made the change that was {@linkplain #see seen} last, and not a controller or a person. What
+     * moves an app to another cluster counts as a person: there it is the pods of both clusters that matter.
      */
-    static boolean isByUs(StoredChange<?> change) {
+    boolean byUs() {
+        return byUs;
+    }
+
+    private static boolean isByUs(StoredChange<?> change) {
         return ReleaseLabels.MANAGER.equals(change.who())
                 && (change.before() == null
                         || change.after() == null
@@ -253,12 +259,12 @@ final class AppView {
 
     static OwnerReference controllerOf(HasMetadata object) {
         List<OwnerReference> owners = object.getMetadata().getOwnerReferences();
-        return owners == null
-                ? null
-                : owners.stream()
-                        .filter(each -> Boolean.TRUE.equals(each.getController()))
-                        .findFirst()
-                        .orElse(null);
+        for (OwnerReference each : owners == null ? List.<OwnerReference>of() : owners) {
+            if (Boolean.TRUE.equals(each.getController())) {
+                return each;
+            }
+        }
+        return null;
     }
 
     /** A template without the hash that a controller adds. */

@@ -26,8 +26,7 @@ final class AutoscalerInvariant implements Invariant {
 
     @Override
     public void changed(AppView app, StoredChange<?> change, Violations violations) {
-        boolean ours =
-                AppView.isByUs(change) && change.before() instanceof Deployment && change.after() instanceof Deployment;
+        boolean ours = app.byUs() && change.before() instanceof Deployment && change.after() instanceof Deployment;
         HorizontalPodAutoscaler hpa =
                 ours ? app.hpa().filter(each -> !frozen(each)).orElse(null) : null;
         if (hpa == null) {

@@ -34,7 +34,7 @@ final class CapacityInvariant implements Invariant {
 
     @Override
     public void changed(AppView app, StoredChange<?> change, Violations violations) {
-        if (!AppView.isByUs(change) || "create".equals(change.verb())) {
+        if (!app.byUs() || "create".equals(change.verb())) {
             return;
         }
         if (change.before() instanceof Pod before) {

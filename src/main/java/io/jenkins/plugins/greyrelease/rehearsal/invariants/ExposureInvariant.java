@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
  * unready after their approval; replicas that somebody else wrote.
  */
 final class ExposureInvariant implements Invariant {
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+
     private final Map<String, Integer> permitted = new TreeMap<>();
     private final List<AppView> apps;
 
@@ -44,7 +47,7 @@ final class ExposureInvariant implements Invariant {
 
     @Override
     public void changed(AppView app, StoredChange<?> change, Violations violations) {
-        if (!AppView.isByUs(change) || !(change.after() instanceof Deployment written)) {
+        if (!app.byUs() || !(change.after() instanceof Deployment written)) {
             return;
         }
         if ("canary".equals(AppView.label(written, ReleaseLabels.TRACK))) {
@@ -128,6 +131,6 @@ final class ExposureInvariant implements Invariant {
     private static int number(Deployment canary, String label) {
         String text = AppView.label(canary, label);
         // What somebody spoiled allows nothing.
-        return text == null || !text.matches("\\d{1,9}") ? 0 : Integer.parseInt(text);
+        return text == null || !NUMBER.matcher(text).matches() ? 0 : Integer.parseInt(text);
     }
 }

@@ -24,7 +24,7 @@ final class IdentityInvariant implements Invariant {
 
     @Override
     public void changed(AppView app, StoredChange<?> change, Violations violations) {
-        if (!AppView.isByUs(change)
+        if (!app.byUs()
                 || !(change.after() instanceof Deployment written)
                 || !"canary".equals(AppView.label(written, ReleaseLabels.TRACK))) {
             return;

@@ -34,7 +34,7 @@ final class NotAloneInvariant implements Invariant {
         if (change.before() == null || change.after() == null || "status".equals(change.verb())) {
             return;
         }
-        if (AppView.isByUs(change) && !frozen(change.before()) && frozen(change.after())) {
+        if (app.byUs() && !frozen(change.before()) && frozen(change.after())) {
             // A freeze keeps what it covers; the thaw is judged by what somebody else had written.
             return;
         }
@@ -60,7 +60,7 @@ final class NotAloneInvariant implements Invariant {
         boolean released = app.stable()
                 .map(each -> AppView.label(each, ReleaseLabels.RELEASE) != null)
                 .orElse(false);
-        if (!AppView.isByUs(change)) {
+        if (!app.byUs()) {
             if (released) {
                 theirs.put(field, String.valueOf(is));
             }

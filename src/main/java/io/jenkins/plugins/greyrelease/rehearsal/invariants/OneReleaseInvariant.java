@@ -21,7 +21,7 @@ final class OneReleaseInvariant implements Invariant {
 
     @Override
     public void changed(AppView app, StoredChange<?> change, Violations violations) {
-        if (!AppView.isByUs(change) || !(change.after() instanceof Deployment written)) {
+        if (!app.byUs() || !(change.after() instanceof Deployment written)) {
             return;
         }
         boolean created = change.before() == null;
