@@ -12,7 +12,23 @@ import java.util.TreeSet;
 
 /** Names of objects by kind, namespace and label, so that a list by selector need not walk over the namespace. */
 final class LabelIndex {
-    private record Label(Kind<?> kind, String namespace, String name, String value) {}
+    private record Label(Kind<?> kind, String namespace, String name, String value) {
+        // Those of a record are slow until Java's second compiler has seen them.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Label label
+                    && Objects.equals(value, label.value)
+                    && name.equals(label.name)
+                    && namespace.equals(label.namespace)
+                    && kind.equals(label.kind);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (31 * (31 * kind.hashCode() + namespace.hashCode()) + name.hashCode())
+                    + Objects.hashCode(value);
+        }
+    }
 
     /** Only looked up in. */
     private final Map<Label, Set<String>> names = new HashMap<>();

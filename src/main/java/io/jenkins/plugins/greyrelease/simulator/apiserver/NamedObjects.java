@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -16,7 +15,7 @@ import java.util.TreeSet;
 final class NamedObjects<T> {
     private record Namespace<T>(Map<String, T> objects, Set<String> names) {}
 
-    private final SortedMap<String, Namespace<T>> namespaces = new TreeMap<>();
+    private final Map<String, Namespace<T>> namespaces = new HashMap<>();
 
     /** Null if it is not there. */
     T get(String namespace, String name) {
@@ -45,7 +44,7 @@ final class NamedObjects<T> {
     List<T> list(String namespace) {
         List<T> found = new ArrayList<>();
         if (namespace == null) {
-            namespaces.values().forEach(each -> add(each, found));
+            new TreeMap<>(namespaces).values().forEach(each -> add(each, found));
         } else if (namespaces.containsKey(namespace)) {
             add(namespaces.get(namespace), found);
         }

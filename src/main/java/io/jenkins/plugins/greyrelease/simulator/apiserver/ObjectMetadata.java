@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import io.jenkins.plugins.greyrelease.simulator.validation.ApiRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,16 +38,12 @@ final class ObjectMetadata {
         return COUNTED.contains(object.getKind());
     }
 
-    /**
-     * Whether a change raises the generation: one of the spec does; of a Deployment also one of its annotations, which
-     * its controller copies to the ReplicaSets.
-     */
-    static boolean counts(HasMetadata before, HasMetadata after) {
-        return !Objects.equals(ObjectShape.get(before, "spec"), ObjectShape.get(after, "spec"))
-                || after instanceof Deployment
-                        && !Objects.equals(
-                                before.getMetadata().getAnnotations(),
-                                after.getMetadata().getAnnotations());
+    /** Whether annotations raise the generation: a Deployment's do, since its controller copies them to ReplicaSets. */
+    static boolean annotationsCount(HasMetadata before, HasMetadata after) {
+        return after instanceof Deployment
+                && !Objects.equals(
+                        before.getMetadata().getAnnotations(),
+                        after.getMetadata().getAnnotations());
     }
 
     /** The metadata of a fresh object. */

@@ -90,11 +90,12 @@ final class ObjectWriter {
             ObjectShape.set(draft, "status", ObjectShape.get(current, "status"));
         }
         draft = admit(request, current, tolerances.admitted(current, ApiDefaults.of(draft, current)));
-        Validation.updated(request, current, draft, given.getResourceVersion() != null);
-        if (draft.equals(current)) {
+        boolean newSpec = !Objects.equals(ObjectShape.get(current, "spec"), ObjectShape.get(draft, "spec"));
+        Validation.updated(request, current, draft, given.getResourceVersion() != null, newSpec);
+        if (!newSpec && draft.equals(current)) {
             return current;
         }
-        if (ObjectMetadata.counted(draft) && ObjectMetadata.counts(current, draft)) {
+        if (ObjectMetadata.counted(draft) && (newSpec || ObjectMetadata.annotationsCount(current, draft))) {
             ObjectMetadata.raiseGeneration(draft);
         }
         String subresource = request.verb().equals("scale") ? "scale" : "";

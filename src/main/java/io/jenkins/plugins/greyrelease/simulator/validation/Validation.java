@@ -10,11 +10,9 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
-import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** Says no to objects that the real server would not store; all that is wrong with one is said at once. */
 public final class Validation {
@@ -30,8 +28,14 @@ public final class Validation {
         problems.refuse(request);
     }
 
-    /** Checks a changed object. */
-    public static void updated(ApiRequest request, HasMetadata before, HasMetadata after, boolean versioned) {
+    /**
+     * Checks a changed object.
+     *
+     * @param versioned whether the writer named a resourceVersion
+     * @param newSpec whether the specs differ
+     */
+    public static void updated(
+            ApiRequest request, HasMetadata before, HasMetadata after, boolean versioned, boolean newSpec) {
         ObjectProblems problems = new ObjectProblems();
         if (!versioned && needsVersion(after) && request.verb().equals("update")) {
             problems.add("metadata.resourceVersion", "Invalid value: 0: must be specified for an update");
@@ -44,7 +48,7 @@ public final class Validation {
         if (before instanceof ConfigMap was && after instanceof ConfigMap is) {
             ConfigMapRules.checkUpdate(problems, was, is);
         }
-        if (!Objects.equals(ObjectShape.get(before, "spec"), ObjectShape.get(after, "spec"))) {
+        if (newSpec) {
             ImmutableFields.check(problems, before, after);
             if (WorkloadRules.makeEqualPods(before, after)) {
                 WorkloadRules.checkNumbers(problems, after);
