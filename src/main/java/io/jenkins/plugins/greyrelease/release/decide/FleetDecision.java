@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,18 +100,17 @@ public final class FleetDecision {
     private static FleetActions forward(FleetState state) {
         Map<String, RolloutGoal> goals = goals(state, new RolloutGoal.Hold());
         List<Action> actions = new ArrayList<>();
-        int active = 0;
         int limit = state.intent() == Intent.PROMOTE
                 ? state.groups().size()
                 : state.spec().batches().maxParallel();
-        for (WaveGroup group : state.groups()) {
-            boolean open = group.clusters().stream()
-                    .anyMatch(cluster -> !ended(state, group, cluster) && !PodlessClusters.is(state, cluster));
-            if (open && active++ < limit) {
-                group(state, group, goals, actions);
-            }
-        }
-        if (active == 0 && !PodlessClusters.turn(state, goals, actions)) {
+        List<WaveGroup> active = state.groups().stream()
+                .filter(group -> group.clusters().stream()
+                        .anyMatch(cluster -> !ended(state, group, cluster) && !PodlessClusters.is(state, cluster)))
+                .limit(limit)
+                .toList();
+        Iterator<List<Wave>> waves = WaveGroup.waves(active, state.plan()).iterator();
+        active.forEach(group -> group(state, group, waves.next(), goals, actions));
+        if (active.isEmpty() && !PodlessClusters.turn(state, goals, actions)) {
             boolean partly = state.groups().stream().anyMatch(WaveGroup::left);
             actions.add(new Action.End(partly ? ReleaseResult.Outcome.PARTLY : ReleaseResult.Outcome.RELEASED));
         }
@@ -152,8 +152,8 @@ public final class FleetDecision {
         return group.left() ? standing.isBack() : standing.stage() == Stage.NEW;
     }
 
-    private static void group(FleetState state, WaveGroup group, Map<String, RolloutGoal> goals, List<Action> actions) {
-        List<Wave> waves = group.waves(state.plan());
+    private static void group(
+            FleetState state, WaveGroup group, List<Wave> waves, Map<String, RolloutGoal> goals, List<Action> actions) {
         for (String cluster : group.clusters()) {
             Stage stage = state.standing(cluster).stage();
             if (group.left() || stage == Stage.BACK) {
