@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -108,5 +109,25 @@ class ScaledByHandTest {
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
         rig.settled();
         rig.assertClean(A, "cart", "cart:v1", after);
+    }
+
+    /** The plan of the next process has no batch 2 then, so batch 3 is its second wave. */
+    @Test
+    void fewerWhileNoProcessRunsTheLastBatchStillHasItsCheck() {
+        Rig rig = rig(4);
+        ReleaseSpec spec =
+                rig.specs("cart", Rig.pods(1), Rig.pods(2), Rig.rest()).build();
+        rig.judge = batch ->
+                batch.batch() < 3 ? CompletableFuture.completedFuture(new Verdict.Passed()) : new CompletableFuture<>();
+        Release first = rig.start(spec);
+        rig.until(() -> rig.checks.size() == 3);
+        scale(rig, 1);
+        rig.untilSaid("take over 1");
+        first.detach();
+        rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
+
+        released(rig, rig.again(spec), 1);
+
+        assertThat(rig.checks).as(rig::tail).extracting(BatchReport::batch).containsExactly(1, 2, 3, 3);
     }
 }

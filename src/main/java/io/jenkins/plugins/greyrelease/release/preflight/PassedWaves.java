@@ -31,7 +31,12 @@ final class PassedWaves {
                 passed = Math.max(passed, wave.batch());
             }
         }
-        return passed;
+        return upTo(passed, waves);
+    }
+
+    /** A plan leaves out batches that add no pod, so the number of a batch is not its place among the waves. */
+    private static int upTo(int batch, List<Wave> waves) {
+        return (int) waves.stream().filter(wave -> wave.batch() <= batch).count();
     }
 
     private static int byLabels(RolloutContext place) {

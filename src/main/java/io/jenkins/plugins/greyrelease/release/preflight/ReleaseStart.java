@@ -315,7 +315,6 @@ public final class ReleaseStart {
                 .map(places::get)
                 .filter(place -> place.standing().desired() > 0)
                 .toList();
-        int passed = PassedWaves.of(waves, withPods);
-        return new WaveGroup(group.clusters(), Math.max(0, Math.min(passed, waves.size())), left);
+        return new WaveGroup(group.clusters(), PassedWaves.of(waves, withPods), left);
     }
 }
