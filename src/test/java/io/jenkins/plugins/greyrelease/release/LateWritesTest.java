@@ -3,22 +3,33 @@ package io.jenkins.plugins.greyrelease.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceQuota;
+import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess.Moment;
+import io.jenkins.plugins.greyrelease.simulator.fault.Fault;
 import io.jenkins.plugins.greyrelease.simulator.fault.PortCall;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A process dies while a write is on its way. The write arrives when another process has ended the release. */
 class LateWritesTest {
     private static final String A = "gd9-a";
+    private static final String B = "gd9-b";
 
     @Test
     void noWriteThatArrivesAfterARollbackStartsOrEndsAPod() {
@@ -58,6 +69,46 @@ class LateWritesTest {
         rig.settled();
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
         assertThat(rig.end(rig.start(spec(rig))).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
+    }
+
+    /** The next process finds no lock in the second cluster, and a full quota there. Then the lock arrives. */
+    @ParameterizedTest
+    @CsvSource({"false, RELEASED, cart:v2", "true, ROLLED_BACK, cart:v1"})
+    void aLockThatArrivesInAClusterThatHasRefusedIsTakenOver(boolean back, Outcome outcome, String endsOn) {
+        Rig rig = new Rig(71, A, B).app("cart", 2).settled();
+        ReleaseSpec spec =
+                rig.specs("cart", Rig.pods(2), Rig.rest()).spread(Spread.EVEN).build();
+        ControllerProcess life = new ControllerProcess();
+        rig.ports.get(B).begin(Fault.always(Fault.WRITES, Fault.slow(Duration.ofSeconds(1))));
+        life.dieAt(
+                call -> call.write() && call.cluster().equals(B) && call.kind() == Kind.DEPLOYMENT, 1, Moment.BEFORE);
+        rig.rollouts(life).start(spec, rig, IfBusy.REFUSE);
+        rig.until(() -> !life.alive());
+        ResourceQuota full = new ResourceQuotaBuilder()
+                .withNewMetadata()
+                .withName("full")
+                .withNamespace(Rig.NS)
+                .endMetadata()
+                .withNewSpec()
+                .addToHard("pods", new Quantity("2"))
+                .endSpec()
+                .build();
+        rig.servers.get(B).create(Rig.OWNER, Kind.RESOURCE_QUOTA, full, WriteOptions.FOR_REAL);
+        rig.settled();
+        Release next = rig.again(spec);
+        rig.untilSaid("the release cannot begin here");
+        rig.until(life.deliverLate()::isDone);
+        assertThat(rig.stable(B, "cart").getMetadata().getLabels()).containsEntry(ReleaseLabels.RELEASE, next.id());
+        rig.servers.get(B).delete(Rig.OWNER, Kind.RESOURCE_QUOTA, Rig.NS, "full", DeleteOptions.BACKGROUND);
+
+        if (back) {
+            next.command(Release.Command.ROLL_BACK_NOW, "alice");
+        }
+
+        assertThat(rig.end(next).outcome()).as(rig::tail).isEqualTo(outcome);
+        rig.settled();
+        rig.assertClean(A, "cart", endsOn, 2);
+        rig.assertClean(B, "cart", endsOn, 2);
     }
 
     /** The process that died before this write; another one has rolled back as far as it could. */

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.release.cluster;
 
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.End;
@@ -9,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.preflight.PreflightResult;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.preflight.RolloutContext;
 import io.jenkins.plugins.greyrelease.release.preflight.RolloutRecovery;
+import io.jenkins.plugins.greyrelease.release.snapshot.PreflightReader;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
@@ -16,6 +19,7 @@ import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * Repeats preflight in a cluster that refused the release while it was under way elsewhere: from the cluster's turn on,
@@ -32,7 +36,9 @@ final class DeferredPreflight {
     private final ProcessContext engine;
     private final Executor serial;
     private final Door door;
-    private boolean asking;
+    /** Counts the goals: an answer for an earlier one is ignored. */
+    private int asked;
+
     private Scheduler.Timer timer;
 
     /** Receives the results. */
@@ -58,50 +64,58 @@ final class DeferredPreflight {
     void wanted(RolloutGoal goal) {
         close();
         if (goal instanceof RolloutGoal.Back || goal instanceof RolloutGoal.Claim) {
-            door.settled(new RolloutAction.Reached(End.OLD, spec.app() + " was not touched by this release"));
-        } else if (!(goal instanceof RolloutGoal.Hold) && !asking) {
-            asking = true;
+            rollBack(goal);
+        } else if (!(goal instanceof RolloutGoal.Hold)) {
             // this also asks a registry again that did not have the image
-            new Preflight(place.member(), spec, release, engine.supply(), engine.traffic())
-                    .check()
-                    .whenComplete((answer, failure) -> serial.execute(() -> {
-                        asking = false;
-                        if (failure == null) {
-                            heard(answer, goal);
-                        } else {
-                            refused(
-                                    KubeCalls.cause(place.name(), "preflight", failure)
-                                            .getMessage(),
-                                    goal);
-                        }
-                    }));
+            Preflight preflight = new Preflight(place.member(), spec, release, engine.supply(), engine.traffic());
+            ask(preflight.check(), "preflight", answer -> heard(answer, goal), why -> refused(why, goal));
         }
     }
 
     /** Stops asking. */
     void close() {
+        asked++;
         if (timer != null) {
             timer.cancel();
             timer = null;
         }
     }
 
+    /** This process has written nothing here, so a rollback does not wait for the cluster if it does not answer. */
+    private void rollBack(RolloutGoal goal) {
+        ask(
+                new PreflightReader(place.cluster(), spec.namespace()).find(Kind.DEPLOYMENT, spec.app()),
+                "read " + spec.app(),
+                found ->
+                        found.filter(this::isLocked).ifPresentOrElse(stable -> goOn(stable, goal), () -> untouched("")),
+                why -> untouched(", as last seen (" + why + ")"));
+    }
+
+    private void untouched(String remark) {
+        door.settled(new RolloutAction.Reached(End.OLD, spec.app() + " was not touched by this release" + remark));
+    }
+
+    /** The lock of a process that died can reach the cluster after this process has read its labels. */
+    private boolean isLocked(Deployment stable) {
+        return release.equals(Workloads.label(stable, ReleaseLabels.RELEASE));
+    }
+
+    private void goOn(Deployment stable, RolloutGoal goal) {
+        ask(recovery().underWay(stable), "read " + spec.app(), door::opened, why -> refused(why, goal));
+    }
+
+    private RolloutRecovery recovery() {
+        return new RolloutRecovery(
+                place.member(), engine.supply().in(place.member().spec(), spec));
+    }
+
     private void heard(PreflightResult answer, RolloutGoal goal) {
         if (answer instanceof PreflightResult.Ready ready) {
             door.opened(RolloutContext.ready(place.member(), spec, ready));
         } else if (answer instanceof PreflightResult.Done done) {
-            CompletableFuture<RolloutContext> ended =
-                    new RolloutRecovery(place.member(), spec).ended(done.stable(), false);
-            ended.whenComplete((found, failure) -> serial.execute(() -> {
-                if (failure == null) {
-                    door.opened(found);
-                } else {
-                    refused(
-                            KubeCalls.cause(place.name(), "read " + spec.app(), failure)
-                                    .getMessage(),
-                            goal);
-                }
-            }));
+            ask(recovery().ended(done.stable(), false), "read " + spec.app(), door::opened, why -> refused(why, goal));
+        } else if (answer instanceof PreflightResult.InProgress own && isLocked(own.stable())) {
+            goOn(own.stable(), goal);
         } else if (answer instanceof PreflightResult.InProgress other) {
             refused("release " + Workloads.label(other.stable(), ReleaseLabels.RELEASE) + " is under way here", goal);
         } else if (answer instanceof PreflightResult.Refused no) {
@@ -109,6 +123,20 @@ final class DeferredPreflight {
         } else {
             refused(((PreflightResult.NoAnswer) answer).cause().getMessage(), goal);
         }
+    }
+
+    private <T> void ask(CompletableFuture<T> call, String doing, Consumer<T> answered, Consumer<String> failed) {
+        int mine = asked;
+        call.whenComplete((answer, failure) -> serial.execute(() -> {
+            if (mine != asked) {
+                return;
+            }
+            if (failure == null) {
+                answered.accept(answer);
+            } else {
+                failed.accept(KubeCalls.cause(place.name(), doing, failure).getMessage());
+            }
+        }));
     }
 
     private void refused(String why, RolloutGoal goal) {
