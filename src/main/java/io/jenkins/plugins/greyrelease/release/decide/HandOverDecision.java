@@ -16,7 +16,6 @@ import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.snapshot.ScaleSteps;
 import io.jenkins.plugins.greyrelease.release.state.FinishStep;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
-import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
@@ -41,7 +40,7 @@ final class HandOverDecision {
 
     /**
      * The next action. A hand-over that has begun is finished whatever the goal is, unless an edit by somebody else
-     * prevents it.
+     * or a canary without enough pods prevents it.
      */
     static RolloutAction next(RolloutView view) {
         if (!view.canaryLives()) {
@@ -68,7 +67,7 @@ final class HandOverDecision {
                 && view.stableLabel(ReleaseLabels.GENERATION)
                         .equals(String.valueOf(view.stable().getMetadata().getGeneration()));
         if (!ours && view.goal() instanceof RolloutGoal.Back) {
-            return Optional.of(abandon(view));
+            return Optional.of(abandon(view, "somebody changed its pod template, which it keeps"));
         }
         return Optional.of(
                 ours
@@ -79,19 +78,31 @@ final class HandOverDecision {
                         : ExternalEditDecision.edited(view));
     }
 
-    /**
-     * Gives up the hand-over in a rollback, because somebody has written another template: stable keeps that template
-     * and creates its pods, and the canary is removed.
-     */
-    private static RolloutAction abandon(RolloutView view) {
+    /** Gives up the hand-over in a rollback: stable creates the pods of its template, and the canary is removed. */
+    private static RolloutAction abandon(RolloutView view, String because) {
         return DeploymentEdit.of(view.stable())
                 .label(ReleaseLabels.STEP, "")
-                .label(ReleaseLabels.PHASE, ReleasePhase.BACK.label())
+                .label(ReleaseLabels.PHASE, RollbackDecision.phase(view).label())
                 .paused(false)
                 .replicas(view.desired())
                 .says(ReleaseEvent.Kind.HANDOVER)
-                .writeLive("give the hand-over of " + view.terms().app()
-                        + " up: somebody changed its pod template, which it keeps");
+                .writeLive("give the hand-over of " + view.terms().app() + " up: " + because);
+    }
+
+    /**
+     * Waits for pods of the canary, which may never come: the app was scaled up, or pods were lost. So the deadline of
+     * a batch holds, and a rollback need not wait while stable has the old template.
+     */
+    private static RolloutAction untilServing(RolloutView view, String how) {
+        String serving = view.fresh().available() + " of " + view.desired();
+        if (view.goal() instanceof RolloutGoal.Back && !view.dressed()) {
+            return abandon(view, "only " + serving + " pods of the canary serve");
+        }
+        String what = "canary " + view.terms().canaryName() + " to " + how + ": " + serving;
+        return view.goal() instanceof RolloutGoal.Promote
+                ? CanaryHealth.late(view, serving + " pods serve, which")
+                        .orElseGet(() -> new Wait(what, view.untilDeadline()))
+                : new Wait(what, Duration.ZERO);
     }
 
     /** Handles a stable Deployment that somebody has resumed or scaled, so that it creates pods. */
@@ -125,10 +136,7 @@ final class HandOverDecision {
         return Optional.of(
                 view.canarySpec() < view.desired()
                         ? sized(view, canary)
-                        : new Wait(
-                                "canary " + view.terms().canaryName() + " to serve instead of stable: "
-                                        + view.fresh().available() + " of " + view.desired(),
-                                Duration.ZERO));
+                        : untilServing(view, "serve instead of stable"));
     }
 
     private static RolloutAction sized(RolloutView view, Deployment canary) {
@@ -197,10 +205,7 @@ final class HandOverDecision {
                     Duration.ZERO));
         }
         if (view.stableSpec() == 0 && view.fresh().available() < view.floor()) {
-            return Optional.of(new Wait(
-                    "canary " + view.terms().canaryName() + " to serve: "
-                            + view.fresh().available() + " of " + view.desired(),
-                    Duration.ZERO));
+            return Optional.of(untilServing(view, "serve"));
         }
         return Optional.empty();
     }

@@ -37,11 +37,7 @@ final class RollbackDecision {
 
     /** The next action towards the old template. */
     static RolloutAction next(RolloutView view) {
-        ReleasePhase phase =
-                view.goal() instanceof RolloutGoal.Back back && back.all() || view.phaseIs(ReleasePhase.BACK_ALL)
-                        ? ReleasePhase.BACK_ALL
-                        : ReleasePhase.BACK;
-        Optional<RolloutAction> begun = begin(view, phase);
+        Optional<RolloutAction> begun = begin(view, phase(view));
         if (begun.isPresent()) {
             return begun.get();
         }
@@ -49,6 +45,13 @@ final class RollbackDecision {
                 .or(() -> leftovers(view))
                 .or(() -> whole(view))
                 .orElseGet(() -> CleanupDecision.next(view));
+    }
+
+    /** Whether this cluster alone rolls back, or the whole release. */
+    static ReleasePhase phase(RolloutView view) {
+        return view.goal() instanceof RolloutGoal.Back back && back.all() || view.phaseIs(ReleasePhase.BACK_ALL)
+                ? ReleasePhase.BACK_ALL
+                : ReleasePhase.BACK;
     }
 
     private static Optional<RolloutAction> begin(RolloutView view, ReleasePhase phase) {

@@ -1,0 +1,64 @@
+package io.jenkins.plugins.greyrelease.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.release.Release.Command;
+import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec.OnFailure;
+import io.jenkins.plugins.greyrelease.simulator.controllers.node.ImageBehaviour;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A process ends in the hand-over. When the next one goes on, the canary lacks pods and gets none. */
+class StuckHandOverTest {
+    private static final String A = "gd9-a";
+
+    private final Rig rig = new Rig(17, A).app("cart", 4).settled();
+
+    /** @param scaledTo what somebody scales the app to; 0: nobody does, and the canary loses its pods */
+    private Release stuck(String after, int scaledTo, OnFailure onFailure) {
+        ReleaseSpec spec =
+                rig.specs("cart", Rig.pods(1), Rig.rest()).onFailure(onFailure).build();
+        Release first = rig.start(spec);
+        rig.untilSaid(after);
+        first.detach();
+        rig.time.advance(Duration.ofSeconds(1));
+        rig.images.get(A).set("cart:v2", ImageBehaviour.NORMAL.neverReady());
+        if (scaledTo == 0) {
+            rig.replacePods(A, "cart:v2");
+        } else {
+            rig.servers.get(A).scale(Rig.OWNER, Kind.DEPLOYMENT, Rig.NS, "cart", scaledTo);
+        }
+        rig.time.advance(Duration.ofMinutes(1));
+        return rig.again(spec);
+    }
+
+    private void rolledBack(Release release, int scaledTo) {
+        ReleaseResult result = rig.end(release);
+        assertThat(result.outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
+        assertThat(result.reason()).isNotEmpty();
+        rig.settled();
+        rig.assertClean(A, "cart", "cart:v1", scaledTo == 0 ? 4 : scaledTo);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pause cart for, 0", "pause cart for, 8", "park replicaset, 0"})
+    void itFailsAtTheDeadlineAndRollsBack(String after, int scaledTo) {
+        rolledBack(stuck(after, scaledTo, OnFailure.ROLLBACK), scaledTo);
+
+        assertThat(rig.said("made no progress")).as(rig::tail).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pause cart for, 0", "pause cart for, 8", "park replicaset, 0"})
+    void aPersonCanRollItBack(String after, int scaledTo) {
+        Release release = stuck(after, scaledTo, OnFailure.PAUSE);
+        rig.untilSaid("made no progress");
+
+        release.command(Command.ROLL_BACK_NOW, "alice");
+
+        rolledBack(release, scaledTo);
+    }
+}
