@@ -204,8 +204,7 @@ public final class FleetDecision {
                         new RolloutGoal.Grow(
                                 last.batch(),
                                 last.in(cluster).orElseThrow().to(),
-                                state.standing(cluster).entered() == 0
-                                        || state.standing(cluster).entered() == last.batch())));
+                                state.standing(cluster).beginsIn(last.batch()))));
         boolean isItsLast =
                 waves.stream().filter(w -> w.in(cluster).isPresent()).count() == own.size();
         boolean lastPassed = waves.indexOf(last) < passed;

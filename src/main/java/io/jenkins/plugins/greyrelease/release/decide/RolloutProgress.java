@@ -97,7 +97,15 @@ public record RolloutProgress(
 
     /** Notes the wave in which the canary grows; only the first one counts. */
     RolloutProgress entered(int wave) {
-        return entered != 0 ? this : new RolloutProgress(cluster, stage, desired, reached, unreachable, told, wave);
+        return beginsIn(wave) ? new RolloutProgress(cluster, stage, desired, reached, unreachable, told, wave) : this;
+    }
+
+    /**
+     * Whether the canary gets its first pods in this wave. A cluster that a new plan adds to a wave during its check
+     * may still have none when the next wave begins.
+     */
+    boolean beginsIn(int wave) {
+        return entered == 0 || entered == wave || entered > 0 && reached == 0;
     }
 
     public RolloutProgress at(Stage newStage) {

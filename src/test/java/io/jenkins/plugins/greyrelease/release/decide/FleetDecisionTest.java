@@ -57,6 +57,23 @@ class FleetDecisionTest {
     }
 
     @Test
+    void aClusterThatItsFirstWaveHasPassedWithoutMayStillCreateItsCanary() {
+        FleetState state = state(Spread.EVEN, 1, Duration.ZERO);
+        FleetState second = grown(state.passed(state.groupOf("a")), "a", 2);
+        second = second.with(second.standing("a").entered(1));
+        second = second.with(second.standing("c").toward(new RolloutGoal.Grow(2, 1), false));
+        FleetState third = second.passed(second.groupOf("a"));
+
+        Map<String, RolloutGoal> goals = FleetDecision.next(third).goals();
+        FleetState reached =
+                third.with(third.standing("c").toward(goals.get("c"), false).reached(3));
+
+        assertThat(((RolloutGoal.Grow) goals.get("a")).first()).isFalse();
+        assertThat(((RolloutGoal.Grow) goals.get("c")).first()).isTrue();
+        assertThat(FleetDecision.next(reached).goals()).containsEntry("c", goals.get("c"));
+    }
+
+    @Test
     void fullSizeIsSoakedBeforeThePromotion() {
         FleetState full = state(Spread.SEQUENCE, 1, Duration.ofMinutes(5));
         for (int batch = 1; batch <= 3; batch++) {
