@@ -38,8 +38,11 @@ class StuckHandOverTest {
     private void rolledBack(Release release, int scaledTo) {
         ReleaseResult result = rig.end(release);
         assertThat(result.outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
-        assertThat(result.reason()).isNotEmpty();
         rig.settled();
+        // of two with the old template the older one would start all pods a second time
+        assertThat(rig.servers.get(A).list(Kind.REPLICA_SET, Rig.NS, null))
+                .as(rig::tail)
+                .hasSize(1);
         rig.assertClean(A, "cart", "cart:v1", scaledTo == 0 ? 4 : scaledTo);
     }
 

@@ -256,7 +256,8 @@ final class HandOverDecision {
                 .map(set -> new Wait("the deployment controller to let go of " + Workloads.named(set), Duration.ZERO)));
     }
 
-    private static boolean hasTwin(List<ReplicaSet> others, ReplicaSet set) {
+    /** Whether one of the others has the same template. */
+    static boolean hasTwin(List<ReplicaSet> others, ReplicaSet set) {
         return others.stream()
                 .anyMatch(other -> TemplateHash.same(
                         other.getSpec().getTemplate(), set.getSpec().getTemplate()));

@@ -20,6 +20,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -169,7 +170,7 @@ final class RollbackDecision {
      * canary's.
      */
     private static Optional<RolloutAction> leftovers(RolloutView view) {
-        Optional<RolloutAction> parked = AdoptionDecision.unpark(view);
+        Optional<RolloutAction> parked = replaced(view).or(() -> AdoptionDecision.unpark(view));
         if (parked.isPresent()) {
             return parked;
         }
@@ -180,6 +181,22 @@ final class RollbackDecision {
         return left.map(set -> view.idle().compareTo(COLLECTION) < 0
                 ? new Wait(Workloads.named(set) + " to be collected", COLLECTION.minus(view.idle()))
                 : ReplicaSetWrites.delete(set, "its Deployment is gone and nobody collected it"));
+    }
+
+    /**
+     * Deletes a parked ReplicaSet for which stable has made another one of the same template meanwhile. The deployment
+     * controller prefers the older of two, and would start all pods again in it.
+     */
+    private static Optional<RolloutAction> replaced(RolloutView view) {
+        List<ReplicaSet> running = view.old().sets().stream()
+                .filter(set -> !Workloads.isParked(set) && Workloads.replicas(set) > 0)
+                .toList();
+        return view.old().sets().stream()
+                .filter(set -> Workloads.isParked(set) && Workloads.replicas(set) == 0)
+                .filter(set -> set.getMetadata().getDeletionTimestamp() == null)
+                .filter(set -> HandOverDecision.hasTwin(running, set))
+                .findFirst()
+                .map(set -> ReplicaSetWrites.delete(set, "stable has made another one of the same template"));
     }
 
     private static Optional<RolloutAction> whole(RolloutView view) {
