@@ -236,6 +236,11 @@ final class ReleaseLifecycle implements Release {
     /** Receives the result of opening the release. */
     private final class Beginning implements ReleaseOpener.Door {
         @Override
+        public boolean hasBegun() {
+            return !id.isEmpty() || hooks.hasBegun();
+        }
+
+        @Override
         public void begin(ReleaseStart.Result.Open open, IfBusyChoice choice) {
             if (early.stopped() && !open.attached()) {
                 refuse("stopped by " + early.by() + " before anything was changed");
@@ -270,7 +275,6 @@ final class ReleaseLifecycle implements Release {
         opening = choice;
         id = open.release();
         log.named(id);
-        opener.begun();
         places = open.places().values();
         config = ConfigChanges.of(spec, places);
         FleetState state = open.state();

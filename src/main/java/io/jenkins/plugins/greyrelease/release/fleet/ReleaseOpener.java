@@ -46,7 +46,6 @@ final class ReleaseOpener {
     private String told = "";
 
     private int opened;
-    private boolean hasBegun;
     private boolean closed;
     /** Whether the release to roll back was no longer under way. */
     private volatile boolean gone;
@@ -55,6 +54,9 @@ final class ReleaseOpener {
 
     /** Receives the result. */
     interface Door {
+        /** Whether the release is known to have begun, in this process or in an earlier one. */
+        boolean hasBegun();
+
         /** The release may begin, or go on. */
         void begin(ReleaseStart.Result.Open open, IfBusyChoice choice);
 
@@ -89,11 +91,6 @@ final class ReleaseOpener {
         return other().map(ReleaseLifecycle::detach).orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
-    /** Notes that the release has begun, for when it is opened again. */
-    void begun() {
-        hasBegun = true;
-    }
-
     /** Leaves these clusters out from now on. */
     void leaveOut(List<ExcludedCluster> clusters) {
         clusters.stream().map(ExcludedCluster::cluster).forEach(without::add);
@@ -105,8 +102,7 @@ final class ReleaseOpener {
                 ? new SupersededRelease(engine, spec, choice == IfBusyChoice.TAKE_BACK_THERE)
                         .find()
                         .thenApply(found -> found.orElseGet(() -> new ReleaseStart.Result.Gone()))
-                : new ReleaseStart(engine, spec.without(without), engine.ids().next(5), hasBegun || hooks.hasBegun())
-                        .open();
+                : new ReleaseStart(engine, spec.without(without), engine.ids().next(5), door.hasBegun()).open();
         opening.whenComplete((result, failure) -> serial.execute(() -> {
             if (closed) {
                 return;
