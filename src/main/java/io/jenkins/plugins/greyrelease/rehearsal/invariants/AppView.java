@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.failover.MoveLabels;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedApi;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
@@ -258,13 +259,7 @@ final class AppView {
     }
 
     static OwnerReference controllerOf(HasMetadata object) {
-        List<OwnerReference> owners = object.getMetadata().getOwnerReferences();
-        for (OwnerReference each : owners == null ? List.<OwnerReference>of() : owners) {
-            if (Boolean.TRUE.equals(each.getController())) {
-                return each;
-            }
-        }
-        return null;
+        return Workloads.controller(object.getMetadata()).orElse(null);
     }
 
     /** A template without the hash that a controller adds. */
