@@ -2,7 +2,9 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.OptionProblems;
+import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.extension.ExtensionException;
+import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.manifest.ManifestException;
 import io.jenkins.plugins.greyrelease.pipeline.spi.UsageError;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
@@ -10,9 +12,7 @@ import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -27,8 +27,7 @@ final class CommandFailures {
             ManifestException.class,
             UsageError.class,
             RefusedException.class,
-            ExtensionException.class,
-            FileSystemException.class);
+            ExtensionException.class);
 
     private CommandFailures() {}
 
@@ -66,17 +65,17 @@ final class CommandFailures {
             cause.printStackTrace(err);
         }
         err.flush();
+        if (cause instanceof KubeException kube) {
+            return kube.unreachable() ? ExitCodes.OPEN : ExitCodes.FAILED;
+        }
         return words.isPresent() ? ExitCodes.BAD_INPUT : ExitCodes.BUG;
     }
 
     private static Optional<String> words(Throwable cause) {
-        if (cause instanceof NoSuchFileException missing) {
-            return Optional.of(missing.getFile() + ": no such file or directory");
+        if (cause instanceof FileSystemException file) {
+            return Optional.of(TextFiles.describe(file));
         }
-        if (cause instanceof AccessDeniedException denied) {
-            return Optional.of(denied.getFile() + ": permission denied");
-        }
-        return BAD_INPUT.stream().anyMatch(type -> type.isInstance(cause))
+        return cause instanceof KubeException || BAD_INPUT.stream().anyMatch(type -> type.isInstance(cause))
                 ? Optional.of(String.valueOf(cause.getMessage()))
                 : Optional.empty();
     }

@@ -115,6 +115,15 @@ public final class KubeException extends RuntimeException {
         return Optional.ofNullable(retryAfter);
     }
 
+    /** Whether the API server could not be reached. A load balancer in front of it reports that as 502 or 503. */
+    public boolean unreachable() {
+        return reason == Reason.UNREACHABLE
+                || reason == Reason.TIMEOUT
+                || reason == Reason.UNTRUSTED
+                || status == 502
+                || status == 503;
+    }
+
     /** Whether looking again and deciding again is the right answer, now or after a moment. */
     public boolean passing() {
         return switch (reason) {

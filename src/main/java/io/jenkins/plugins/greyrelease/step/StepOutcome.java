@@ -1,5 +1,10 @@
 package io.jenkins.plugins.greyrelease.step;
 
+import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.manifest.ManifestException;
+import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
+import io.jenkins.plugins.greyrelease.runtime.Causes;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -22,7 +27,31 @@ public record StepOutcome(Status status, String message, Object returned) {
         /** The arguments or the preflight were refused; nothing was changed. */
         REFUSED,
         /** Not ended: the release is paused, or a cluster does not answer. Run it again to go on. */
-        OPEN
+        OPEN;
+
+        /**
+         * Classifies the exception that ended a step, so that all steps report the same cause with the same exit code:
+         * rejected input is {@link #REFUSED}, an unreachable cluster is {@link #OPEN}, and all else is a {@link
+         * #FAILURE}.
+         */
+        public static Status of(Throwable failure) {
+            Throwable cause = Causes.of(failure);
+            if (cause instanceof RefusedException
+                    || cause instanceof BadArgumentsException
+                    || cause instanceof ManifestException) {
+                return REFUSED;
+            }
+            return cause instanceof KubeException kube && kube.unreachable() ? OPEN : FAILURE;
+        }
+
+        /**
+         * Classifies the exceptions of several clusters.
+         *
+         * @param otherwise the result if every cluster could be reached
+         */
+        public static Status of(Collection<? extends Throwable> failures, Status otherwise) {
+            return failures.stream().anyMatch(failure -> of(failure) == OPEN) ? OPEN : otherwise;
+        }
     }
 
     /**

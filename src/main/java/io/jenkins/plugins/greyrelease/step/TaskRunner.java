@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.step;
 
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
-import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import java.util.List;
@@ -108,9 +107,7 @@ public final class TaskRunner {
     }
 
     private void end(Throwable failure) {
-        Throwable cause = Causes.of(failure);
-        boolean refused = cause instanceof RefusedException || cause instanceof BadArgumentsException;
-        outcome.complete(new StepOutcome(refused ? Status.REFUSED : Status.FAILURE, Causes.words(cause), Map.of()));
+        outcome.complete(new StepOutcome(Status.of(failure), Causes.words(failure), Map.of()));
     }
 
     /**

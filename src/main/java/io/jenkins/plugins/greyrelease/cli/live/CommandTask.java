@@ -59,8 +59,8 @@ public final class CommandTask {
     /** The exit code of a command that did nothing else. */
     public static int code(StepOutcome outcome) {
         return switch (outcome.status()) {
-            case SUCCESS, UNSTABLE -> ExitCodes.OK;
-            case FAILURE -> ExitCodes.FAILED;
+            case SUCCESS -> ExitCodes.OK;
+            case UNSTABLE, FAILURE -> ExitCodes.FAILED;
             case REFUSED -> ExitCodes.BAD_INPUT;
             case OPEN -> ExitCodes.OPEN;
             case ABORTED -> ExitCodes.ABORTED;

@@ -17,12 +17,14 @@ import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.RegistryTroubles;
 import io.jenkins.plugins.greyrelease.step.RunNotifier;
 import io.jenkins.plugins.greyrelease.step.RunRef;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -151,6 +153,8 @@ public class LiveHost implements StepEnvironment {
     public CompletableFuture<String> readFile(String path) {
         try {
             return CompletableFuture.completedFuture(TextFiles.read(Path.of(path)));
+        } catch (FileSystemException e) {
+            return CompletableFuture.failedFuture(new RefusedException(TextFiles.describe(e)));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.cli.option;
 import io.jenkins.plugins.greyrelease.runtime.TextDecoder;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -35,6 +36,16 @@ public final class TextFiles {
             plain.initCause(e);
             throw plain;
         }
+    }
+
+    /** Describes a file error. The JDK's most common ones have only the file name as their message. */
+    public static String describe(FileSystemException failure) {
+        if (failure instanceof NoSuchFileException) {
+            return failure.getFile() + ": no such file or directory";
+        }
+        return failure instanceof AccessDeniedException
+                ? failure.getFile() + ": permission denied"
+                : String.valueOf(failure.getMessage());
     }
 
     /**

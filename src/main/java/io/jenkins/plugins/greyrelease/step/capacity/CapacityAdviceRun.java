@@ -116,7 +116,7 @@ final class CapacityAdviceRun implements RunningTask {
         report.missing()
                 .forEach((cluster, words) ->
                         why.append("\n").append(cluster).append(": ").append(words));
-        return new StepOutcome(nothing ? Status.FAILURE : Status.UNSTABLE, why.toString(), result);
+        return new StepOutcome(nothing ? Status.OPEN : Status.UNSTABLE, why.toString(), result);
     }
 
     private static Map<String, Object> map(AppAdvice app) {

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -84,7 +85,7 @@ final class PdbGuardRun implements RunningTask {
                 .filter(client -> !client.remark().isEmpty())
                 .forEach(client -> host.log("[" + client.name() + "] " + client.remark()));
         if (!problems.isEmpty()) {
-            end(Status.FAILURE, String.join("\n", problems) + "\nnothing was changed");
+            end(Status.of(failures(replies), Status.FAILURE), String.join("\n", problems) + "\nnothing was changed");
         } else if (args.fix()) {
             tryOut();
         } else {
@@ -118,7 +119,7 @@ final class PdbGuardRun implements RunningTask {
         if (problems.isEmpty()) {
             fix(clients, 1);
         } else {
-            end(Status.REFUSED, String.join("\n", problems) + "\nnothing was changed");
+            end(Status.of(failures(replies), Status.REFUSED), String.join("\n", problems) + "\nnothing was changed");
         }
     }
 
@@ -158,7 +159,7 @@ final class PdbGuardRun implements RunningTask {
             host.log("[" + left.get(0).name() + "] looks again: " + kube.getMessage());
             host.scheduler().after(PAUSE, () -> serial.execute(() -> again(left, attempt + 1)));
         } else {
-            end(Status.FAILURE, failure.getMessage() + "\n" + sofar());
+            end(Status.of(failure), failure.getMessage() + "\n" + sofar());
         }
     }
 
@@ -224,10 +225,11 @@ final class PdbGuardRun implements RunningTask {
     }
 
     private static List<String> problems(List<? extends Reply<?, ?>> replies) {
-        return replies.stream()
-                .filter(reply -> reply.failure() != null)
-                .map(reply -> reply.failure().getMessage())
-                .toList();
+        return failures(replies).stream().map(Throwable::getMessage).toList();
+    }
+
+    private static List<Throwable> failures(List<? extends Reply<?, ?>> replies) {
+        return replies.stream().map(Reply::failure).filter(Objects::nonNull).toList();
     }
 
     private boolean isStopped() {

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * {@code hpaPolicy}: writes the autoscaler of an app in every cluster, after a dry run has succeeded in all of them.
@@ -34,6 +35,7 @@ final class HpaPolicyRun implements RunningTask {
     private final HpaPolicy policy;
     private final Map<String, HpaWrite> writes = new LinkedHashMap<>();
     private final List<String> problems = new ArrayList<>();
+    private final List<Throwable> failures = new ArrayList<>();
     private final List<Map<String, Object>> done = new ArrayList<>();
     private final List<FleetMember> members;
     private volatile String status = "about to begin";
@@ -111,6 +113,7 @@ final class HpaPolicyRun implements RunningTask {
             writes.put(member.name(), write);
         } else {
             problems.add(inCluster(member, Causes.of(failure)));
+            failures.add(failure);
         }
         return null;
     }
@@ -125,8 +128,10 @@ final class HpaPolicyRun implements RunningTask {
     private CompletableFuture<StepOutcome> decide() {
         if (!problems.isEmpty()) {
             problems.sort(null);
-            return CompletableFuture.completedFuture(
-                    new StepOutcome(Status.REFUSED, "nothing was changed: " + String.join("\n  ", problems), result()));
+            return CompletableFuture.completedFuture(new StepOutcome(
+                    Status.of(failures, Status.REFUSED),
+                    "nothing was changed: " + String.join("\n  ", problems),
+                    result()));
         }
         members.forEach(member -> told(member.name(), writes.get(member.name())));
         CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
@@ -213,7 +218,9 @@ final class HpaPolicyRun implements RunningTask {
     }
 
     private StepOutcome failed(Throwable cause) {
-        return new StepOutcome(Status.FAILURE, cause.getMessage() + "; " + sofar(), result());
+        // Not REFUSED, whatever the cause: earlier clusters may have been changed.
+        Status end = Status.of(Stream.ofNullable(cause.getCause()).toList(), Status.FAILURE);
+        return new StepOutcome(end, cause.getMessage() + "; " + sofar(), result());
     }
 
     private Map<String, Object> result() {

@@ -130,7 +130,7 @@ final class NodeLabelsRun implements RunningTask {
                                 done++;
                                 next();
                             } else {
-                                end(Status.FAILURE, Causes.words(failure) + "\n" + sofar());
+                                end(Status.of(failure), Causes.words(failure) + "\n" + sofar());
                             }
                         },
                         serial);

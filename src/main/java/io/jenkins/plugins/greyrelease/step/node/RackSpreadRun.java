@@ -41,7 +41,7 @@ final class RackSpreadRun implements RunningTask {
     }
 
     /** What a cluster has, or why it does not say. */
-    private record Answer(String cluster, RackReview review, String problem) {}
+    private record Answer(String cluster, RackReview review, Throwable failure) {}
 
     @Override
     public CompletableFuture<StepOutcome> start() {
@@ -61,8 +61,7 @@ final class RackSpreadRun implements RunningTask {
                 .thenCombine(
                         cluster.list(Kind.REPLICA_SET, namespace, Selector.EVERYTHING),
                         (seen, sets) -> RackReview.of(seen.owned(sets.items()), args.label(), args.share()))
-                .handle((review, failure) ->
-                        new Answer(member.name(), review, failure == null ? "" : Causes.words(Causes.of(failure))));
+                .handle((review, failure) -> new Answer(member.name(), review, failure));
     }
 
     private StepOutcome end(List<Answer> answers) {
@@ -71,9 +70,11 @@ final class RackSpreadRun implements RunningTask {
         }
         List<Map<String, Object>> apps = new ArrayList<>();
         List<String> problems = new ArrayList<>();
+        List<Throwable> failures = new ArrayList<>();
         for (Answer answer : answers) {
             if (answer.review() == null) {
-                problems.add(answer.problem());
+                problems.add(Causes.words(answer.failure()));
+                failures.add(answer.failure());
             } else {
                 tell(answer.cluster(), answer.review());
                 answer.review().crowded().forEach(app -> apps.add(map(answer.cluster(), app)));
@@ -102,7 +103,9 @@ final class RackSpreadRun implements RunningTask {
         Map<String, Object> result = new LinkedHashMap<>();
         result.put("apps", apps);
         return new StepOutcome(
-                problems.isEmpty() ? Status.SUCCESS : Status.FAILURE, String.join("\n", problems), result);
+                problems.isEmpty() ? Status.SUCCESS : Status.of(failures, Status.FAILURE),
+                String.join("\n", problems),
+                result);
     }
 
     private void tell(String cluster, RackReview review) {

@@ -67,10 +67,7 @@ final class IsolatePodRun implements RunningTask {
         return isolate(1).exceptionally(failure -> {
             Throwable cause = Causes.of(failure);
             if (cause instanceof RefusedException || cause instanceof KubeException) {
-                return new StepOutcome(
-                        cause instanceof RefusedException ? Status.REFUSED : Status.FAILURE,
-                        cause.getMessage(),
-                        Map.of());
+                return new StepOutcome(Status.of(cause), cause.getMessage(), Map.of());
             }
             throw new IllegalStateException(cause);
         });

@@ -131,7 +131,7 @@ class CapacityAdviceRunTest {
     void aPrometheusThatDoesNotAnswerIsAskedAgainAndThenNamed() {
         metrics.down(true);
         StepOutcome outcome = run(Map.of());
-        assertThat(outcome.status()).isEqualTo(Status.FAILURE);
+        assertThat(outcome.status()).isEqualTo(Status.OPEN);
         assertThat(outcome.message())
                 .startsWith("no cluster could be read")
                 .contains("a: Prometheus: ask which clusters it has: 503")
@@ -146,7 +146,7 @@ class CapacityAdviceRunTest {
         assertThat(run(Map.of("clusters", "a")).status()).isEqualTo(Status.SUCCESS);
         late = Duration.ofMinutes(3);
         StepOutcome outcome = run(Map.of("clusters", "a"));
-        assertThat(outcome.status()).isEqualTo(Status.FAILURE);
+        assertThat(outcome.status()).isEqualTo(Status.OPEN);
         assertThat(outcome.message()).contains("no answer within 130 s from prometheus.example");
     }
 

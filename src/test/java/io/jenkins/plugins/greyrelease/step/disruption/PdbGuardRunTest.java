@@ -234,7 +234,7 @@ class PdbGuardRunTest {
 
         StepOutcome outcome = done(fix());
 
-        assertThat(outcome.status()).isEqualTo(Status.FAILURE);
+        assertThat(outcome.status()).isEqualTo(Status.OPEN);
         assertThat(outcome.message()).contains("cluster b: list ").endsWith("nothing was changed");
         assertThat(budgets("a")).isEmpty();
     }
