@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +20,8 @@ public final class TextDecoder {
     private static final Charset UTF_32BE = Charset.forName("UTF-32BE");
     private static final Charset UTF_32LE = Charset.forName("UTF-32LE");
     private static final char MARK = '\uFEFF';
+    private static final byte[] ZIP = {'P', 'K', 3, 4};
+    private static final byte[] OLD_OFFICE = {(byte) 0xd0, (byte) 0xcf, 0x11, (byte) 0xe0};
 
     private TextDecoder() {}
 
@@ -30,12 +32,18 @@ public final class TextDecoder {
      */
     public static String decode(byte[] bytes) throws EncodingException {
         Charset charset = charset(bytes);
-        try {
-            String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-            return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
-        } catch (CharacterCodingException e) {
-            throw new EncodingException(problem(bytes, charset), e);
+        // Validated first: a strict decoder would keep a second copy of the text, with two bytes for each character.
+        int wrong = firstWrong(bytes, charset);
+        if (wrong >= 0) {
+            throw new EncodingException(problem(bytes, charset, wrong));
         }
+        byte[] mark = String.valueOf(MARK).getBytes(charset);
+        int start = startsWith(bytes, mark) ? mark.length : 0;
+        return new String(bytes, start, bytes.length - start, charset);
+    }
+
+    private static boolean startsWith(byte[] bytes, byte[] prefix) {
+        return bytes.length >= prefix.length && Arrays.equals(bytes, 0, prefix.length, prefix, 0, prefix.length);
     }
 
     /**
@@ -48,7 +56,7 @@ public final class TextDecoder {
     public static String read(InputStream in, int most) throws IOException {
         byte[] bytes = in.readNBytes(most + 1);
         if (bytes.length > most) {
-            throw new EncodingException("has more than " + most + " bytes, the most that is read of such a file", null);
+            throw new EncodingException("has more than " + most + " bytes, the most that is read of such a file");
         }
         return decode(bytes);
     }
@@ -87,11 +95,14 @@ public final class TextDecoder {
         return StandardCharsets.UTF_8;
     }
 
-    private static String problem(byte[] bytes, Charset charset) {
+    private static String problem(byte[] bytes, Charset charset, int wrong) {
+        if (startsWith(bytes, ZIP) || startsWith(bytes, OLD_OFFICE)) {
+            return "is not text: it is an Excel workbook, another office document or a ZIP archive. If it is a"
+                    + " spreadsheet, save the sheet as 'CSV UTF-8'";
+        }
         if (charset != StandardCharsets.UTF_8) {
             return "begins as " + charset + " text, but is not; save it as UTF-8";
         }
-        int wrong = firstWrong(bytes);
         int line = 1;
         for (int i = 0; i < wrong; i++) {
             line += bytes[i] == '\n' ? 1 : 0;
@@ -103,15 +114,16 @@ public final class TextDecoder {
                 + ", save it as UTF-8: in an editor, or with iconv -f " + from + " -t UTF-8";
     }
 
-    /** Where decoding stops. */
-    private static int firstWrong(byte[] bytes) {
+    /** The index of the first byte that cannot be decoded, or -1. */
+    private static int firstWrong(byte[] bytes, Charset charset) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        var decoder = StandardCharsets.UTF_8.newDecoder();
+        var decoder = charset.newDecoder();
         var out = CharBuffer.allocate(4096);
-        while (decoder.decode(in, out, true).isOverflow()) {
-            out.clear();
-        }
-        return Math.min(in.position(), bytes.length - 1);
+        CoderResult result;
+        do {
+            result = decoder.decode(in, out.clear(), true);
+        } while (result.isOverflow());
+        return result.isError() ? Math.min(in.position(), bytes.length - 1) : -1;
     }
 
     /** Whether bytes above ASCII come in pairs, as the usual characters of GB18030 do, at least two in a row. */
@@ -127,8 +139,8 @@ public final class TextDecoder {
     public static final class EncodingException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        private EncodingException(String problem, Throwable cause) {
-            super(problem, cause);
+        private EncodingException(String problem) {
+            super(problem);
         }
     }
 }

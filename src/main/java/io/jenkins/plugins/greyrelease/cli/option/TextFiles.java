@@ -35,6 +35,12 @@ public final class TextFiles {
             FileSystemException plain = new FileSystemException(file + ": " + e.getMessage());
             plain.initCause(e);
             throw plain;
+        } catch (OutOfMemoryError e) {
+            // Only the buffers of this file were being allocated, and they are garbage now.
+            FileSystemException plain = new FileSystemException(file + ": has " + (Files.size(file) >> 20)
+                    + " MiB, too much for the memory of this command. Use a smaller file, or raise Java's -Xmx");
+            plain.initCause(e);
+            throw plain;
         }
     }
 
