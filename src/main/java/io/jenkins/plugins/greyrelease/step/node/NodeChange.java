@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Node;
 import io.jenkins.plugins.greyrelease.kube.Patch;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,28 +17,25 @@ import java.util.stream.Collectors;
  */
 record NodeChange(String cluster, String node, Map<String, String> before, Map<String, String> after) {
 
-    /** All changes in a cluster, by the names of the nodes. Labels that are right already are none. */
-    static List<NodeChange> of(String cluster, List<Node> nodes, NodeTable table) {
-        List<NodeChange> changes = new ArrayList<>();
-        for (Node node : nodes) {
-            String name = node.getMetadata().getName();
-            Map<String, String> has =
-                    Optional.ofNullable(node.getMetadata().getLabels()).orElse(Map.of());
-            Map<String, String> before = new TreeMap<>();
-            Map<String, String> after = new TreeMap<>();
-            table.rows().stream().filter(row -> row.isFor(cluster, name)).forEach(row -> row.labels()
-                    .forEach((label, value) -> {
-                        String old = has.getOrDefault(label, "");
-                        if (!old.equals(value)) {
-                            before.put(label, old);
-                            after.put(label, value);
-                        }
-                    }));
-            if (!after.isEmpty()) {
-                changes.add(new NodeChange(cluster, name, before, after));
+    /** Returns empty if the node has the wanted labels already. */
+    static Optional<NodeChange> of(String cluster, Node node, Map<String, String> wanted) {
+        Map<String, String> has = labels(node);
+        Map<String, String> before = new TreeMap<>();
+        Map<String, String> after = new TreeMap<>();
+        wanted.forEach((label, value) -> {
+            String old = has.getOrDefault(label, "");
+            if (!old.equals(value)) {
+                before.put(label, old);
+                after.put(label, value);
             }
-        }
-        return changes;
+        });
+        return after.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new NodeChange(cluster, node.getMetadata().getName(), before, after));
+    }
+
+    static Map<String, String> labels(Node node) {
+        return Optional.ofNullable(node.getMetadata().getLabels()).orElse(Map.of());
     }
 
     /** Of these labels alone, so that nobody else's change is undone. */

@@ -40,12 +40,17 @@ public record NodeLabelsArgs(Optional<String> file, Map<String, String> columns,
         Map<String, String> columns = new LinkedHashMap<>();
         for (String each : reader.texts("columns")) {
             String[] two = each.split("=", 2);
+            String column = two[0].strip();
             String label = two[two.length - 1].strip();
             Optional<String> wrong = LabelText.wrongKey(label);
             if (wrong.isPresent()) {
                 reader.bad("columns", wrong.get());
+            } else if (!columns.getOrDefault(column, label).equals(label)) {
+                reader.bad("columns", "the column '" + column + "' is mapped to two labels. Keep one of them");
+            } else if (!columns.containsKey(column) && columns.containsValue(label)) {
+                reader.bad("columns", "two columns are mapped to the label '" + label + "'. Keep one of them");
             } else {
-                columns.put(two[0].strip(), label);
+                columns.put(column, label);
             }
         }
         NodeLabelsArgs args =

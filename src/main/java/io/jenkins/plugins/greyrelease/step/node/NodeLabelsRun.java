@@ -18,7 +18,6 @@ import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,20 +80,14 @@ final class NodeLabelsRun implements RunningTask {
     }
 
     private void compared(NodeTable table, List<Listing<Node>> nodes) {
-        List<NodeChange> found = new ArrayList<>();
-        List<String> missing = new ArrayList<>(table.rows().stream()
-                .map(row -> row.node() + (row.cluster().isEmpty() ? "" : " in " + row.cluster()))
-                .toList());
+        Map<String, List<Node>> byCluster = new LinkedHashMap<>();
         for (int i = 0; i < members.size(); i++) {
-            String cluster = members.get(i).name();
-            found.addAll(NodeChange.of(cluster, nodes.get(i).items(), table));
-            nodes.get(i).items().forEach(node -> {
-                missing.remove(node.getMetadata().getName());
-                missing.remove(node.getMetadata().getName() + " in " + cluster);
-            });
+            byCluster.put(members.get(i).name(), nodes.get(i).items());
         }
-        changes = List.copyOf(found);
-        unknown = List.copyOf(missing);
+        table.notes().forEach(host::log);
+        TableDiff diff = TableDiff.of(table, byCluster);
+        changes = diff.changes();
+        unknown = diff.unknown();
         changes.stream().limit(MOST_SHOWN).forEach(each -> host.log("[" + each.cluster() + "] " + each.words()));
         if (changes.size() > MOST_SHOWN) {
             host.log("and " + (changes.size() - MOST_SHOWN) + " more nodes");

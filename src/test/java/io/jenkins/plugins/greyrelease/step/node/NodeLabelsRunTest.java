@@ -10,12 +10,14 @@ import io.jenkins.plugins.greyrelease.rehearsal.StandaloneClusters;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.Rbac;
+import io.jenkins.plugins.greyrelease.simulator.controllers.node.SimulatedNodes;
 import io.jenkins.plugins.greyrelease.step.FakeHost;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -95,6 +97,25 @@ class NodeLabelsRunTest {
         assertThatThrownBy(() -> NodeLabelsArgs.from(Map.of("columns", "rack=a b")))
                 .isInstanceOf(BadArgumentsException.class)
                 .hasMessageContaining("'a b' is no label");
+    }
+
+    @Test
+    void aNameThatTwoClustersHaveNeedsItsCluster() {
+        for (String cluster : List.of("a", "b")) {
+            SimulatedNodes.add(server(cluster), "worker", "rack-1", Map.of(), "4", "8Gi");
+        }
+        host.files.put("nodes.csv", "node,rack\na-node-1,r1\nworker,r2\n");
+        StepOutcome outcome = run(RACKS, true);
+        assertThat(outcome.status()).isEqualTo(Status.REFUSED);
+        assertThat(outcome.message()).contains("nodes.csv:3: the clusters a and b each have a node worker");
+        assertThat(label("a", 1, RACK)).isNull();
+
+        host.files.put("nodes.csv", "node,cluster,rack\nWORKER,B,r2\n");
+        assertThat(run(RACKS, true).result()).containsEntry("changed", 1).containsEntry("unknown", List.of());
+        assertThat(NodeChange.labels(server("a").get(Kind.NODE, null, "worker")))
+                .doesNotContainKey(RACK);
+        assertThat(NodeChange.labels(server("b").get(Kind.NODE, null, "worker")))
+                .containsEntry(RACK, "r2");
     }
 
     @Test

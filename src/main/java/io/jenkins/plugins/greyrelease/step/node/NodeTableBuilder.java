@@ -1,0 +1,151 @@
+package io.jenkins.plugins.greyrelease.step.node;
+
+import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
+import io.jenkins.plugins.greyrelease.runtime.Printable;
+import io.jenkins.plugins.greyrelease.step.node.NodeTable.Row;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Validates and collects the rows of a node table, whatever its format. Limits bound the memory that it needs. */
+final class NodeTableBuilder {
+    static final int MAX_ROWS = 100_000;
+    private static final int MAX_VALUES = 500_000;
+    private static final int MAX_PROBLEMS = 50;
+    private static final int MAX_EXCERPT = 200;
+
+    private final String source;
+    private final Map<String, String> columns;
+    private final List<Row> rows = new ArrayList<>();
+    private final Map<String, List<Row>> rowsByNode = new HashMap<>();
+    private final Set<String> problems = new LinkedHashSet<>();
+    private final List<String> notes = new ArrayList<>();
+    private int count;
+    private int values;
+
+    NodeTableBuilder(String source, Map<String, String> columns) {
+        this.source = source;
+        this.columns = columns;
+    }
+
+    /** Labels by columns; none: each column is a label. */
+    Map<String, String> columns() {
+        return columns;
+    }
+
+    /** Shortens text from the table for a message. */
+    static String excerpt(String text) {
+        return text.length() > MAX_EXCERPT ? text.substring(0, MAX_EXCERPT) + "…" : text;
+    }
+
+    /**
+     * Records a problem.
+     *
+     * @param message follows the name of the source
+     * @throws BadArgumentsException if there are so many that reading on is pointless
+     */
+    void problem(String message) {
+        if (problems.size() == MAX_PROBLEMS) {
+            throw abort(": has more problems. Fix these first");
+        }
+        problems.add(source + Printable.entry(message));
+    }
+
+    /** Records a problem of the row that is added next. */
+    void rowProblem(int line, String message) {
+        problem(", node " + (count + 1) + ": " + message + " (line " + line + ")");
+    }
+
+    /** Counts a row that is left out because of a problem. */
+    void skipRow() {
+        count++;
+    }
+
+    void note(String message) {
+        notes.add(source + ": " + message);
+    }
+
+    /** @param cells one for each column */
+    void add(int line, TableColumns positions, List<String> cells) {
+        positions.problems().forEach(each -> rowProblem(line, each));
+        String node = positions.node() < 0 ? "" : cells.get(positions.node());
+        Map<String, String> labels = new HashMap<>();
+        if (node.isEmpty()) {
+            rowProblem(line, "has no '" + TableColumns.NODE + "', the name of the node");
+        }
+        positions.labels().forEach((label, position) -> {
+            String value = position < 0 ? "" : cells.get(position);
+            if (LabelText.isValue(value)) {
+                labels.put(label, value);
+            } else if (!node.isEmpty()) {
+                rowProblem(
+                        line,
+                        "'" + excerpt(value) + "' of " + excerpt(node) + " is no value of a label: letters, digits,"
+                                + " '-', '_' and '.', at most 63" + SpreadsheetValues.hint(value));
+            }
+        });
+        values += labels.size();
+        if (++count > MAX_ROWS || values > MAX_VALUES) {
+            throw abort(": has more than " + (count > MAX_ROWS ? MAX_ROWS + " nodes" : MAX_VALUES + " label values")
+                    + ". Export only the nodes of these clusters, or split the table");
+        }
+        if (!node.isEmpty()) {
+            add(new Row(count, line, node, positions.cluster() < 0 ? "" : cells.get(positions.cluster()), labels));
+        }
+    }
+
+    /** Exports repeat rows, for example once for each network interface. Only rows that disagree are an error. */
+    private void add(Row row) {
+        List<Row> sameName = rowsByNode.computeIfAbsent(NodeTable.canonical(row.node()), name -> new ArrayList<>(1));
+        for (Row earlier : sameName) {
+            if (!earlier.appliesTo(row.cluster()) && !row.cluster().isEmpty()) {
+                continue;
+            }
+            if (earlier.cluster().equals(row.cluster()) && earlier.labels().equals(row.labels())) {
+                return;
+            }
+            String label = row.labels().keySet().stream()
+                    .filter(key -> earlier.labels().containsKey(key)
+                            && !earlier.labels().get(key).equals(row.labels().get(key)))
+                    .sorted()
+                    .findFirst()
+                    .orElse(null);
+            if (label != null) {
+                boolean oneLine = earlier.line() == row.line();
+                problem(": " + excerpt(row.node()) + " is listed twice: " + label + " is "
+                        + value(earlier, label, oneLine) + " and " + value(row, label, oneLine)
+                        + ". Keep one row, or name the cluster of each in the column 'cluster'");
+                return;
+            }
+        }
+        sameName.add(row);
+        rows.add(row);
+    }
+
+    private static String value(Row row, String label, boolean oneLine) {
+        return "'" + row.labels().get(label) + "' in " + (oneLine ? "entry " + row.number() : "line " + row.line());
+    }
+
+    private BadArgumentsException abort(String message) {
+        problems.add(source + message);
+        return rejection();
+    }
+
+    private BadArgumentsException rejection() {
+        return new BadArgumentsException("nodes", List.copyOf(problems));
+    }
+
+    /** @throws BadArgumentsException with all problems */
+    NodeTable build() {
+        if (problems.isEmpty() && rows.isEmpty()) {
+            problem(": has no node");
+        }
+        if (!problems.isEmpty()) {
+            throw rejection();
+        }
+        return new NodeTable(source, rows, notes);
+    }
+}

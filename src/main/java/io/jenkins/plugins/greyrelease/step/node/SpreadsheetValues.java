@@ -1,0 +1,65 @@
+package io.jenkins.plugins.greyrelease.step.node;
+
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Recognizes values that a spreadsheet or an export has rewritten. Many of them are still valid label values. */
+final class SpreadsheetValues {
+    private static final String MONTH = "(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)";
+    /** Excel saves the rack {@code 3-2} as {@code 2-Mar}. */
+    private static final Pattern DATE = Pattern.compile(
+            "\\d{1,2}-" + MONTH + "(-\\d{2,4})?|" + MONTH + "-\\d{2}|\\d{1,4}/\\d{1,2}/\\d{1,4}|\\d+月\\d+日");
+
+    private static final Pattern EXPONENT = Pattern.compile("\\d([.,]\\d+)?E[-+]\\d{2,3}");
+    private static final Pattern DECIMAL_COMMA = Pattern.compile("\\d+,\\d+");
+    private static final Pattern ERROR = Pattern.compile("#(N/A|[A-Z/0]+[!?])");
+    private static final Pattern MISSING = Pattern.compile("NULL|null|NaN|nan|Infinity|\\\\N");
+    private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
+    /** Exports write {@code ="007"} so that Excel keeps the text. */
+    private static final Pattern TEXT_FORMULA = Pattern.compile("=\"([^\"]*)\"");
+
+    private SpreadsheetValues() {}
+
+    /** The text of a cell without the formula that protects it. */
+    static String text(String cell) {
+        Matcher formula = TEXT_FORMULA.matcher(cell);
+        return formula.matches() ? formula.group(1) : cell;
+    }
+
+    static boolean isError(String cell) {
+        return ERROR.matcher(cell).matches();
+    }
+
+    /** What the value probably is instead of what the user typed. */
+    static Optional<String> suspicion(String value) {
+        if (DATE.matcher(value).matches()) {
+            return Optional.of("a value that a spreadsheet turned into a date");
+        }
+        if (EXPONENT.matcher(value).matches() || DECIMAL_COMMA.matcher(value).matches()) {
+            return Optional.of("a value that a spreadsheet formatted as a number");
+        }
+        if (isError(value)) {
+            return Optional.of("the error of a formula");
+        }
+        return MISSING.matcher(value).matches() ? Optional.of("a placeholder for a missing value") : Optional.empty();
+    }
+
+    /** A sentence to append to the message about an invalid value; may be empty. */
+    static String hint(String value) {
+        return suspicion(value).map(what -> ". It looks like " + what).orElse("");
+    }
+
+    /** Whether a spreadsheet saves the old value as the new one: 007 as 7, 1.10 as 1.1, or true as TRUE. */
+    static boolean isReformatted(String before, String after) {
+        if (NUMBER.matcher(before).matches()) {
+            return !before.equals(after)
+                    && after.equals(new BigDecimal(before).stripTrailingZeros().toPlainString());
+        }
+        return (before.equals("true") || before.equals("false"))
+                && !before.equals(after)
+                && before.equals(after.toLowerCase(Locale.ROOT));
+    }
+}

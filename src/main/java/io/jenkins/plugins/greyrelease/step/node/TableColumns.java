@@ -1,0 +1,67 @@
+package io.jenkins.plugins.greyrelease.step.node;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * The positions of the columns that are used, in a CSV header or among the keys of a JSON object.
+ *
+ * @param node -1 if it is missing
+ * @param cluster -1 if it is missing
+ * @param labels positions by label key
+ * @param problems why the columns cannot be used
+ */
+record TableColumns(int node, int cluster, Map<String, Integer> labels, List<String> problems) {
+    static final String NODE = "node";
+    static final String CLUSTER = "cluster";
+
+    /** @param wanted labels by columns; none: each column is a label */
+    static TableColumns of(List<String> names, Map<String, String> wanted) {
+        List<String> problems = new ArrayList<>();
+        int node = find(NODE, names, problems);
+        int cluster = find(CLUSTER, names, problems);
+        Map<String, Integer> labels = new LinkedHashMap<>();
+        wanted.forEach((column, label) -> {
+            labels.put(label, find(column, names, problems));
+            if (labels.get(label) < 0) {
+                problems.add("has no '" + column + "', which 'columns' names. Its columns are "
+                        + NodeTableBuilder.excerpt(String.join(", ", names)));
+            }
+        });
+        for (int i = 0; wanted.isEmpty() && i < names.size(); i++) {
+            String name = names.get(i);
+            if (i == node || i == cluster || name.isEmpty() || name.equals(NODE) || name.equals(CLUSTER)) {
+                continue;
+            }
+            LabelText.wrongKey(name).ifPresent(why -> problems.add(why + "; 'columns' can name another label"));
+            Integer first = labels.putIfAbsent(name, i);
+            if (first != null) {
+                problems.add(twice(name, first, i));
+            } else if (node >= 0 && !names.get(node).equals(NODE) && !name.equals(name.toLowerCase(Locale.ROOT))) {
+                problems.add("the column names are capitalized, and label keys are case-sensitive. Name the label in"
+                        + " 'columns', such as '" + name + "=" + name.toLowerCase(Locale.ROOT) + "'");
+            }
+        }
+        return new TableColumns(node, cluster, labels, problems);
+    }
+
+    /** Prefers the exact spelling, and otherwise ignores case. */
+    private static int find(String column, List<String> names, List<String> problems) {
+        boolean exact = names.contains(column);
+        int[] found = IntStream.range(0, names.size())
+                .filter(i -> exact ? names.get(i).equals(column) : names.get(i).equalsIgnoreCase(column))
+                .toArray();
+        if (found.length > 1) {
+            problems.add(twice(column, found[0], found[1]));
+        }
+        return found.length == 0 ? -1 : found[0];
+    }
+
+    private static String twice(String column, int first, int second) {
+        return "has '" + column + "' twice, as columns " + (first + 1) + " and " + (second + 1) + ". Keep one of them";
+    }
+}

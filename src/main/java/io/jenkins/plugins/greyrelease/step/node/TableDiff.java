@@ -1,0 +1,60 @@
+package io.jenkins.plugins.greyrelease.step.node;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The difference between a node table and the nodes of the clusters. Pure.
+ *
+ * @param changes in the order of the clusters and their nodes
+ * @param unknown rows that match no node
+ */
+record TableDiff(List<NodeChange> changes, List<String> unknown) {
+    private static final int MAX_PROBLEMS = 50;
+
+    /**
+     * @param nodes by cluster, in order
+     * @throws BadArgumentsException if a row matches nodes of several clusters
+     */
+    static TableDiff of(NodeTable table, Map<String, List<Node>> nodes) {
+        Map<String, List<NodeTable.Row>> rowsByNode =
+                table.rows().stream().collect(Collectors.groupingBy(row -> NodeTable.canonical(row.node())));
+        Map<Integer, List<String>> clustersByRow = new HashMap<>();
+        List<NodeChange> changes = new ArrayList<>();
+        nodes.forEach((cluster, items) -> items.forEach(node -> {
+            Map<String, String> wanted = new TreeMap<>();
+            for (NodeTable.Row row : rowsByNode.getOrDefault(node.getMetadata().getName(), List.of())) {
+                if (row.appliesTo(cluster)) {
+                    clustersByRow
+                            .computeIfAbsent(row.number(), number -> new ArrayList<>())
+                            .add(cluster);
+                    wanted.putAll(row.labels());
+                }
+            }
+            NodeChange.of(cluster, node, wanted).ifPresent(changes::add);
+        }));
+        List<String> ambiguous = table.rows().stream()
+                .filter(row ->
+                        clustersByRow.getOrDefault(row.number(), List.of()).size() > 1)
+                .limit(MAX_PROBLEMS)
+                .map(row -> table.source() + ":" + row.line() + ": the clusters "
+                        + String.join(" and ", clustersByRow.get(row.number())) + " each have a node " + row.node()
+                        + ". Name the cluster in a column 'cluster', or select one with 'clusters'")
+                .toList();
+        if (!ambiguous.isEmpty()) {
+            throw new BadArgumentsException("nodes", ambiguous);
+        }
+        return new TableDiff(
+                List.copyOf(changes),
+                table.rows().stream()
+                        .filter(row -> !clustersByRow.containsKey(row.number()))
+                        .map(NodeTable.Row::describe)
+                        .toList());
+    }
+}
