@@ -1,14 +1,19 @@
 package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
+import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
+import io.jenkins.plugins.greyrelease.events.EventDestination;
 import io.jenkins.plugins.greyrelease.events.EventsService;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.step.NamePatterns;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -28,12 +33,14 @@ import picocli.CommandLine.Spec;
             "Tells other systems which pods come and go in all clusters, as CloudEvents; until it is stopped.",
             "",
             "  grey events --to https://cmdb.example/pods --login cmdb --credentials secrets",
-            "  grey events | kafka-console-producer.sh --bootstrap-server kafka:9092 --topic pods",
+            "  grey events --name kafka | kafka-console-producer.sh --bootstrap-server kafka:9092 --topic pods",
             "",
-            "Several of them may run: one tells, the others wait. The next one goes on where the last one stopped."
+            "Each destination has its own Lease and position in each cluster. If several processes run for one"
+                    + " destination, one sends and the others wait. In a terminal, the command only shows events."
         })
 final class EventsCommand implements Callable<Integer> {
     private static final int STOPPING_SECONDS = 10;
+    private static final int HOLDER_ID_LENGTH = 8;
 
     @Spec
     private CommandSpec spec;
@@ -45,7 +52,14 @@ final class EventsCommand implements Callable<Integer> {
             names = "--to",
             paramLabel = "URL",
             description = "Sends each event there by POST (default: writes it as a line).")
-    private URI to;
+    private String to;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Names the destination, so that it keeps its position when its URL changes, and so that two"
+                    + " pipes do not share one (default: a hash of --to, or 'stdout').")
+    private String name;
 
     @Option(
             names = "--login",
@@ -57,17 +71,14 @@ final class EventsCommand implements Callable<Integer> {
             names = "--namespace",
             paramLabel = "NAME",
             defaultValue = "default",
-            description = "Where each cluster keeps how far it was told of, and the first one the Lease"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "Namespace of the Lease and the saved position in each cluster (default: ${DEFAULT-VALUE}).")
     private String namespace;
 
     @Override
     public Integer call() throws IOException {
-        if (to != null
-                && (to.getHost() == null || !String.valueOf(to.getScheme()).matches("https?"))) {
-            throw new ParameterException(
-                    spec.commandLine(), "--to: must be an address such as https://cmdb.example/pods");
-        }
+        Optional<URI> url = Optional.ofNullable(to).map(this::url);
+        requireLabel("--namespace", namespace);
+        Optional<EventDestination> destination = destination(url);
         if (login != null && to == null) {
             throw new ParameterException(spec.commandLine(), "--login is only for an address: --to");
         }
@@ -78,13 +89,48 @@ final class EventsCommand implements Callable<Integer> {
         };
         ServiceLogin who = who();
         try (LiveSession session = LiveSession.open(clusters, err)) {
+            // Two processes of one user on one host must not have the same identity.
+            String holder = "grey-events/" + session.by() + " " + session.ids().next(HOLDER_ID_LENGTH);
             EventsService.Place place = new EventsService.Place(
-                    namespace, "grey-events/" + session.by(), session.scheduler(), session.ids(), session.proof());
-            EventsService service = to == null
+                    namespace, destination, holder, session.scheduler(), session.ids(), session.proof());
+            destination.ifPresent(each -> log.accept("the Lease and the position of this destination are named "
+                    + each.objectName() + ", in namespace " + namespace));
+            EventsService service = url.isEmpty()
                     ? EventsService.lines(
                             session.fleet(), place, spec.commandLine().getOut(), log)
-                    : EventsService.webhook(session.fleet(), place, to, who, clusters.client(session.scheduler()), log);
+                    : EventsService.webhook(
+                            session.fleet(), place, url.get(), who, clusters.client(session.scheduler()), log);
             return untilStopped(service, log);
+        }
+    }
+
+    /** Parses here, because the errors of the option parser and of {@link URI} would quote a secret in the URL. */
+    private URI url(String text) {
+        String problem = "--to: must be an address such as https://cmdb.example/pods";
+        try {
+            URI url = new URI(text);
+            if (url.getHost() == null || !String.valueOf(url.getScheme()).matches("https?")) {
+                throw new ParameterException(spec.commandLine(), problem);
+            }
+            return url;
+        } catch (URISyntaxException e) {
+            throw new ParameterException(spec.commandLine(), problem + " (" + e.getReason() + ")");
+        }
+    }
+
+    /** Empty in a terminal, where a user who only looks must not consume the events of a pipe. */
+    private Optional<EventDestination> destination(Optional<URI> url) {
+        if (name != null) {
+            requireLabel("--name", name);
+            return Optional.of(new EventDestination(name));
+        }
+        return url.map(EventDestination::of)
+                .or(() -> Consoles.attended() ? Optional.empty() : Optional.of(EventDestination.STDOUT));
+    }
+
+    private void requireLabel(String option, String value) {
+        if (!NamePatterns.LABEL.matcher(value).matches()) {
+            throw new ParameterException(spec.commandLine(), option + ": " + NamePatterns.LABEL_ALLOWED);
         }
     }
 

@@ -1,11 +1,16 @@
 package io.jenkins.plugins.greyrelease.events;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
-/** Takes events, one after the other for each cluster. */
+/** Receives events, one at a time for each cluster. */
 @FunctionalInterface
 interface EventReceiver {
-
-    /** @return completes when it has the event, however long that takes; fails if it will never take any again */
-    CompletableFuture<Void> take(PodEvent event);
+    /**
+     * Delivers an event.
+     *
+     * @param gate must run each attempt. It delays or drops the attempt while this process may not send
+     * @return completes when the event is delivered, however long that takes; fails if no event can be delivered again
+     */
+    CompletableFuture<Void> take(PodEvent event, Executor gate);
 }

@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.events;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -10,13 +9,9 @@ import io.jenkins.plugins.greyrelease.kube.Listing;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.Watch;
 import io.jenkins.plugins.greyrelease.kube.WatchListener;
-import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
-import io.jenkins.plugins.greyrelease.runtime.Ids;
-import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,152 +20,174 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Tells of all pods of one cluster, in the order in which they come and go. Every ten seconds it notes in the cluster
- * how far it has got; the next process goes on from there, so an event may be told twice, but none is left out.
+ * Sends the events of one cluster's pods in order. It saves its position every ten seconds and the next process resumes
+ * from there, so an event may be sent twice, but none is lost.
  *
- * <p>Threads: everything on the service's own executor.
+ * <p>Threads: everything on the service's executor.
  */
 final class PodFeed implements AutoCloseable {
-    static final Duration NOTE_EVERY = Duration.ofSeconds(10);
-    /** While more wait, the cluster is not listened to: it keeps the rest for us. */
-    private static final int MOST_WAITING = 10_000;
+    private static final Duration SAVE_INTERVAL = Duration.ofSeconds(10);
+    /** The watch is closed while more events wait; the API server keeps the rest. */
+    private static final int MAX_WAITING = 10_000;
+
+    private static final EventReceiver DISCARD = (event, gate) -> CompletableFuture.completedFuture(null);
 
     private final Cluster cluster;
-    private final Around around;
+    private final FeedContext context;
+    private final EventReceiver receiver;
+    private final SendGate gate;
+    private final Optional<PositionStore> store;
     private final AppNames apps;
     private final Backoff backoff;
+    /** The pods that the receiver knows as running, by UID. */
     private final Map<String, RunningPod> running = new LinkedHashMap<>();
-    private final Deque<Step> waiting = new ArrayDeque<>();
-    private Optional<ConfigMap> note = Optional.empty();
-    /** Of the last change that was heard of. */
-    private String heard = "";
-    /** Up to where all was told. */
-    private String told = "";
 
-    private String noted = "";
-    private boolean telling;
+    private final Deque<Step> waiting = new ArrayDeque<>();
+    private String receivedVersion = "";
+    private String deliveredVersion = "";
+    private String savedVersion = "";
+    /** {@link #running} may lack pods until this version is delivered; empty if it lacks none. */
+    private String incompleteUntil = "";
+
+    private boolean sending;
     private boolean full;
     private boolean closed;
-    private boolean out;
+    private boolean failing;
     private int connection;
     private Watch watch = () -> {};
 
-    /**
-     * What all feeds have in common.
-     *
-     * @param namespace where each cluster keeps the note
-     */
-    record Around(
-            String namespace,
-            Scheduler scheduler,
-            Executor serial,
-            Ids ids,
-            EventReceiver receiver,
-            SharedAddresses addresses,
-            Consumer<String> log,
-            Consumer<Throwable> broken) {}
-
-    /** Something to tell, and up to which resourceVersion all is told then; empty: as far as before. */
+    /** @param version is delivered once the work is done; empty if the position does not advance */
     private record Step(String version, Supplier<CompletableFuture<Void>> work) {}
 
-    PodFeed(Cluster cluster, Around around) {
+    private PodFeed(
+            Cluster cluster,
+            FeedContext context,
+            EventReceiver receiver,
+            SendGate gate,
+            Optional<PositionStore> store) {
         this.cluster = cluster;
-        this.around = around;
+        this.context = context;
+        this.receiver = receiver;
+        this.gate = gate;
+        this.store = store;
         this.apps = new AppNames(cluster);
-        this.backoff = new Backoff(around.ids(), Duration.ofMillis(500), Duration.ofSeconds(30));
+        this.backoff = new Backoff(context.place().ids(), Duration.ofMillis(500), Duration.ofSeconds(30));
+    }
+
+    /** Creates a feed that resumes from the saved position. */
+    static PodFeed resuming(Cluster cluster, FeedContext context, SendGate gate, PositionStore store) {
+        return new PodFeed(cluster, context, context.receiver(), gate, Optional.of(store));
+    }
+
+    /** Creates a feed that starts with the pods that run now, and saves nothing. */
+    static PodFeed previewing(Cluster cluster, FeedContext context) {
+        return new PodFeed(
+                cluster, context, context.receiver(), new SendGate(context.serial(), () -> true), Optional.empty());
+    }
+
+    /** Creates a feed that only tracks the addresses of pods. */
+    static PodFeed observing(Cluster cluster, FeedContext context) {
+        return new PodFeed(cluster, context, DISCARD, new SendGate(context.serial(), () -> true), Optional.empty());
     }
 
     void start() {
-        cluster.get(Kind.CONFIG_MAP, around.namespace(), ResumePoint.NAME).whenComplete(heard((kept, failure) -> {
-            if (failure == null) {
-                note = Optional.of(kept);
-                resume(ResumePoint.read(kept));
-            } else if (failure.reason() == Reason.NOT_FOUND) {
-                resume(Optional.empty());
-            } else {
-                again(failure, this::start);
-            }
-        }));
-        noteLater();
-    }
-
-    private void resume(Optional<ResumePoint> point) {
-        if (point.isEmpty()) {
-            list(false);
+        if (store.isEmpty()) {
+            list(listing -> compare(listing, false));
             return;
         }
-        point.get().pods().forEach(pod -> {
+        retrying(
+                store.get()::load,
+                point -> list(listing -> {
+                    if (point.isPresent()) {
+                        resume(point.get(), listing);
+                    } else {
+                        // Save first: after a kill, the next process must report the end of the pods announced so far.
+                        ResumePoint first = new ResumePoint(listing.resourceVersion(), Optional.empty(), false);
+                        retrying(() -> store.get().save(first), saved -> resume(first, listing));
+                    }
+                }));
+        saveLater();
+    }
+
+    private void list(Consumer<Listing<Pod>> then) {
+        retrying(() -> cluster.list(Kind.POD, null, Selector.EVERYTHING), then);
+    }
+
+    private void resume(ResumePoint point, Listing<Pod> now) {
+        for (RunningPod pod : point.pods().orElse(List.of())) {
             running.put(pod.uid(), pod);
-            around.addresses().taken(cluster.name(), pod);
-        });
-        heard = point.get().version();
-        told = heard;
-        noted = heard;
+            context.addresses().taken(cluster.name(), pod);
+        }
+        // A position from the future was restored from a backup; a watch from there would skip events silently.
+        boolean foreign = ResourceVersions.isNewer(point.version(), now.resourceVersion());
+        EventReceiver baseline = point.announced() ? DISCARD : receiver;
+        for (Pod pod : now.items()) {
+            RunningPod known = running.get(pod.getMetadata().getUid());
+            if (known != null && !point.announced()) {
+                queue("", () -> started(known, receiver));
+            } else if (point.pods().isEmpty()
+                    && !foreign
+                    && !ResourceVersions.isNewer(pod.getMetadata().getResourceVersion(), point.version())) {
+                // The pod has not changed since the position, so the watch will not mention it.
+                queue("", () -> changed(pod, false, baseline));
+            }
+        }
+        if (foreign) {
+            compare(now, true);
+            return;
+        }
+        incompleteUntil = point.pods().isEmpty() ? now.resourceVersion() : "";
+        savedVersion = point.announced() ? point.version() : "";
+        advance(point.version());
         listen();
     }
 
-    /** @param missed whether there may have been pods that nobody was told of */
-    private void list(boolean missed) {
-        cluster.list(Kind.POD, null, Selector.EVERYTHING).whenComplete(heard((listing, failure) -> {
-            if (failure != null) {
-                again(failure, () -> list(missed));
-                return;
-            }
-            backoff.reset();
-            compare(listing, missed);
-            heard = listing.resourceVersion();
-            listen();
-        }));
-    }
-
+    /** @param missed whether pods may have started and ended without an event */
     private void compare(Listing<Pod> now, boolean missed) {
         String version = now.resourceVersion();
         if (missed) {
-            around.log()
+            context.log()
                     .accept(cluster.name() + " has forgotten what happened since the last event. Pods that came and"
                             + " went meanwhile are not told of");
             PodEvent event = new PodEvent(
                     cluster.name() + "/missed/" + version,
                     cluster.name(),
                     PodEvent.Kind.MISSED,
-                    around.scheduler().now(),
+                    context.now(),
                     List.of());
-            queue("", () -> around.receiver().take(event));
+            queue("", () -> receiver.take(event, gate));
         }
-        Set<String> there = new HashSet<>();
-        now.items().forEach(pod -> there.add(pod.getMetadata().getUid()));
-        // what waits to be told comes first, and may change what runs
-        queue(
-                "",
-                () -> each(new ArrayList<>(running.values())
-                        .stream()
-                                .filter(pod -> !there.contains(pod.uid()))
-                                .<Supplier<CompletableFuture<Void>>>map(pod -> () -> ended(pod))
-                                .toList()));
-        now.items().forEach(pod -> queue("", () -> changed(pod, false)));
-        queue(version, () -> CompletableFuture.completedFuture(null));
+        Set<String> alive = new HashSet<>();
+        now.items().stream()
+                .filter(pod -> !RunningPod.hasEnded(pod))
+                .forEach(pod -> alive.add(pod.getMetadata().getUid()));
+        // Ends come first, because a new pod may have reused the address. Earlier steps may still change what runs.
+        queue("", () -> {
+            running.values().stream()
+                    .filter(pod -> !alive.contains(pod.uid()))
+                    .forEach(pod -> waiting.addFirst(new Step("", () -> ended(pod))));
+            return CompletableFuture.completedFuture(null);
+        });
+        now.items().stream().filter(RunningPod::runs).forEach(pod -> queue("", () -> changed(pod, false, receiver)));
+        advance(version);
+        listen();
     }
 
-    private static CompletableFuture<Void> each(List<Supplier<CompletableFuture<Void>>> all) {
-        CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
-        for (Supplier<CompletableFuture<Void>> each : all) {
-            last = last.thenCompose(done -> each.get());
-        }
-        return last;
+    private void advance(String version) {
+        receivedVersion = version;
+        queue(version, () -> CompletableFuture.completedFuture(null));
     }
 
     private void listen() {
         int mine = ++connection;
-        watch = cluster.watch(Kind.POD, null, Selector.EVERYTHING, heard, new Listener(mine));
+        watch = cluster.watch(Kind.POD, null, Selector.EVERYTHING, receivedVersion, new Listener(mine));
     }
 
-    /** Events of one watch; those of an earlier one count no more. */
+    /** Receives the events of one watch, and ignores them once that watch is replaced. */
     private final class Listener implements WatchListener<Pod> {
         private final int mine;
 
@@ -178,8 +195,8 @@ final class PodFeed implements AutoCloseable {
             this.mine = mine;
         }
 
-        private void here(Runnable task) {
-            around.serial().execute(() -> {
+        private void ifCurrent(Runnable task) {
+            context.serial().execute(() -> {
                 if (!closed && mine == connection) {
                     task.run();
                 }
@@ -188,21 +205,25 @@ final class PodFeed implements AutoCloseable {
 
         @Override
         public void opened() {
-            here(() -> {
+            ifCurrent(() -> {
                 backoff.reset();
-                if (out) {
-                    out = false;
-                    around.log().accept(cluster.name() + " answers again");
+                if (failing) {
+                    failing = false;
+                    context.log().accept(cluster.name() + " answers again");
                 }
             });
         }
 
         @Override
         public void event(Type type, Pod pod) {
-            here(() -> {
-                heard = pod.getMetadata().getResourceVersion();
-                queue(heard, () -> changed(pod, type == Type.DELETED));
-                if (waiting.size() >= MOST_WAITING) {
+            ifCurrent(() -> {
+                String version = pod.getMetadata().getResourceVersion();
+                if (ResourceVersions.isNewer(receivedVersion, version)) {
+                    return;
+                }
+                receivedVersion = version;
+                queue(version, () -> changed(pod, type == Type.DELETED, receiver));
+                if (waiting.size() >= MAX_WAITING) {
                     full = true;
                     connection++;
                     watch.close();
@@ -212,20 +233,17 @@ final class PodFeed implements AutoCloseable {
 
         @Override
         public void bookmark(String version) {
-            here(() -> {
-                heard = version;
-                queue(version, () -> CompletableFuture.completedFuture(null));
-            });
+            ifCurrent(() -> advance(version));
         }
 
         @Override
         public void closed(KubeException cause) {
-            here(() -> {
+            ifCurrent(() -> {
                 connection++;
                 if (cause.reason() == Reason.EXPIRED) {
-                    list(true);
+                    list(listing -> compare(listing, true));
                 } else {
-                    again(cause, PodFeed.this::listen);
+                    retry(cause, PodFeed.this::listen);
                 }
             });
         }
@@ -237,22 +255,25 @@ final class PodFeed implements AutoCloseable {
     }
 
     private void next() {
-        if (telling || closed || waiting.isEmpty()) {
+        if (sending || closed || waiting.isEmpty()) {
             return;
         }
-        telling = true;
+        sending = true;
         Step step = waiting.poll();
-        step.work().get().whenComplete((done, failure) -> around.serial().execute(() -> {
+        step.work().get().whenComplete((done, failure) -> context.serial().execute(() -> {
             if (closed) {
                 return;
             }
-            telling = false;
+            sending = false;
             if (failure != null) {
-                around.broken().accept(failure);
+                context.broken().accept(failure);
                 return;
             }
-            told = step.version().isEmpty() ? told : step.version();
-            if (full && waiting.size() < MOST_WAITING / 2) {
+            if (!step.version().isEmpty()) {
+                deliveredVersion = step.version();
+                incompleteUntil = ResourceVersions.isNewer(incompleteUntil, deliveredVersion) ? incompleteUntil : "";
+            }
+            if (full && waiting.size() < MAX_WAITING / 2) {
                 full = false;
                 listen();
             }
@@ -260,126 +281,117 @@ final class PodFeed implements AutoCloseable {
         }));
     }
 
-    private CompletableFuture<Void> changed(Pod pod, boolean gone) {
+    /**
+     * Only a final state ends a pod. A pod that is pending again after a reboot of its node would repeat the ids of its
+     * events, and the receiver would discard them as duplicates.
+     */
+    private CompletableFuture<Void> changed(Pod pod, boolean deleted, EventReceiver target) {
         RunningPod before = running.get(pod.getMetadata().getUid());
-        if (before != null && (gone || pod.getMetadata().getDeletionTimestamp() != null)) {
-            around.addresses().left(cluster.name(), before);
+        boolean terminating = pod.getMetadata().getDeletionTimestamp() != null;
+        if (deleted || RunningPod.hasEnded(pod)) {
+            if (before != null) {
+                return ended(before);
+            }
+            return incompleteUntil.isEmpty() || !RunningPod.hasAddress(pod)
+                    ? CompletableFuture.completedFuture(null)
+                    : describe(pod).thenCompose(this::ended);
         }
-        if (before != null && (gone || !RunningPod.runs(pod))) {
-            return ended(before);
+        boolean moved = before != null
+                && RunningPod.runs(pod)
+                && !before.ip().equals(pod.getStatus().getPodIP());
+        if (before != null && (terminating || moved || !RunningPod.hasAddress(pod))) {
+            context.addresses().left(cluster.name(), before);
         }
-        if (gone
-                || !RunningPod.runs(pod)
-                || before != null && before.ip().equals(pod.getStatus().getPodIP())) {
+        if (!RunningPod.runs(pod) || before != null && !moved) {
             return CompletableFuture.completedFuture(null);
         }
-        return app(pod).thenComposeAsync(app -> started(pod, app), around.serial());
+        return describe(pod).thenCompose(now -> {
+            if (!terminating) {
+                context.addresses().taken(cluster.name(), now);
+            }
+            return started(now, target);
+        });
     }
 
-    /** It counts as told once the receiver has it: a note may be written meanwhile, and the next process reads it. */
-    private CompletableFuture<Void> started(Pod pod, String app) {
-        RunningPod now = RunningPod.of(pod, app).orElseThrow();
-        if (pod.getMetadata().getDeletionTimestamp() == null) {
-            around.addresses().taken(cluster.name(), now);
-        }
-        return around.receiver()
-                .take(PodEvent.started(cluster.name(), now, around.scheduler().now()))
-                .thenRunAsync(() -> running.put(now.uid(), now), around.serial());
+    /** The pod is recorded only after the delivery, because the position may be saved in between. */
+    private CompletableFuture<Void> started(RunningPod pod, EventReceiver target) {
+        return target.take(PodEvent.started(cluster.name(), pod, context.now()), gate)
+                .thenRunAsync(() -> running.put(pod.uid(), pod), context.serial());
     }
 
     private CompletableFuture<Void> ended(RunningPod pod) {
-        around.addresses().left(cluster.name(), pod);
-        return around.receiver()
-                .take(PodEvent.ended(cluster.name(), pod, around.scheduler().now()))
-                .thenRunAsync(() -> running.remove(pod.uid()), around.serial());
+        context.addresses().left(cluster.name(), pod);
+        return receiver.take(PodEvent.ended(cluster.name(), pod, context.now()), gate)
+                .thenRunAsync(() -> running.remove(pod.uid()), context.serial());
     }
 
-    private CompletableFuture<String> app(Pod pod) {
-        CompletableFuture<String> answer = new CompletableFuture<>();
-        apps.of(pod).whenComplete(heard((app, failure) -> {
-            if (failure == null) {
-                answer.complete(app);
-            } else {
-                again(failure, () -> app(pod).thenAccept(answer::complete));
-            }
-        }));
-        return answer;
+    /** Completes on the service's executor. */
+    private CompletableFuture<RunningPod> describe(Pod pod) {
+        CompletableFuture<RunningPod> described = new CompletableFuture<>();
+        retrying(() -> apps.of(pod), app -> described.complete(RunningPod.of(pod, app)));
+        return described;
     }
 
-    private void noteLater() {
-        around.scheduler().after(NOTE_EVERY, () -> around.serial().execute(() -> {
+    private void saveLater() {
+        context.after(SAVE_INTERVAL, () -> {
             if (!closed) {
-                note().thenRun(this::noteLater);
-            }
-        }));
-    }
-
-    /** Notes how far it has got. Never fails: the next time does, what this one did not. */
-    private CompletableFuture<Void> note() {
-        String now = told;
-        if (now.isEmpty() || now.equals(noted)) {
-            return CompletableFuture.completedFuture(null);
-        }
-        ConfigMap wanted = ResumePoint.write(note, around.namespace(), now, running.values());
-        CompletableFuture<ConfigMap> written = note.isEmpty()
-                ? cluster.create(Kind.CONFIG_MAP, wanted, WriteOptions.FOR_REAL)
-                : cluster.update(Kind.CONFIG_MAP, note.get(), wanted, WriteOptions.FOR_REAL);
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        written.whenComplete(heard((kept, failure) -> {
-            if (failure == null) {
-                note = Optional.of(kept);
-                noted = now;
-                done.complete(null);
-            } else {
-                around.log().accept(failure.getMessage() + ". If this process ends now, events are told again");
-                cluster.get(Kind.CONFIG_MAP, around.namespace(), ResumePoint.NAME)
-                        .whenComplete(heard((found, none) -> {
-                            note = Optional.ofNullable(found);
-                            done.complete(null);
-                        }));
-            }
-        }));
-        return done;
-    }
-
-    private void again(KubeException cause, Runnable task) {
-        if (!out) {
-            out = true;
-            around.log().accept(cause.getMessage() + ". It is asked again until it answers");
-        }
-        around.scheduler()
-                .after(backoff.next(cause.retryAfter()), () -> around.serial().execute(() -> {
-                    if (!closed) {
-                        task.run();
-                    }
-                }));
-    }
-
-    /** What a cluster answers, on the service's executor; nothing once this is closed. */
-    private interface Answer<T> {
-        void heard(T answer, KubeException failure);
-    }
-
-    private <T> BiConsumer<T, Throwable> heard(Answer<T> answer) {
-        return (found, failure) -> around.serial().execute(() -> {
-            if (!closed) {
-                answer.heard(found, failure == null ? null : KubeException.of(cluster.name(), "tell of pods", failure));
+                save().thenRun(this::saveLater);
             }
         });
     }
 
-    /** Notes how far it has got, and stops. Never fails. */
+    /** Never fails: the next save makes up for a failed one. */
+    private CompletableFuture<Void> save() {
+        String version = deliveredVersion;
+        if (store.isEmpty() || !gate.isOpen() || version.isEmpty() || version.equals(savedVersion)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Optional<List<RunningPod>> pods =
+                incompleteUntil.isEmpty() ? Optional.of(List.copyOf(running.values())) : Optional.empty();
+        return store.get()
+                .save(new ResumePoint(version, pods, true))
+                .thenAcceptAsync(saved -> savedVersion = saved ? version : savedVersion, context.serial());
+    }
+
+    /** Repeats a call until it succeeds or the feed is closed. */
+    private <T> void retrying(Supplier<CompletableFuture<T>> call, Consumer<T> then) {
+        call.get().whenComplete((result, failure) -> context.serial().execute(() -> {
+            if (closed) {
+                return;
+            }
+            if (failure == null) {
+                then.accept(result);
+            } else {
+                retry(KubeException.of(cluster.name(), "tell of pods", failure), () -> retrying(call, then));
+            }
+        }));
+    }
+
+    private void retry(KubeException cause, Runnable task) {
+        if (!failing) {
+            failing = true;
+            context.log().accept(cause.getMessage() + ". It is asked again until it answers");
+        }
+        context.after(backoff.next(cause.retryAfter()), () -> {
+            if (!closed) {
+                task.run();
+            }
+        });
+    }
+
+    /** Stops and saves the position. Never fails. */
     CompletableFuture<Void> end() {
-        CompletableFuture<Void> noted = note();
-        watch.close();
-        connection++;
-        return noted.thenRun(this::close);
+        CompletableFuture<Void> saved = save();
+        close();
+        return saved;
     }
 
     @Override
     public void close() {
         closed = true;
         connection++;
+        gate.close();
         watch.close();
+        context.addresses().forget(cluster.name());
     }
 }

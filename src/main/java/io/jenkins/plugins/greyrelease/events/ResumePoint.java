@@ -12,20 +12,20 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Up to where the events of a cluster were told, as a ConfigMap in that cluster keeps it.
+ * The position up to which the events of a cluster were delivered, as a ConfigMap in that cluster stores it.
  *
- * @param version resourceVersion that a watch goes on from
- * @param pods that ran then. Only after a pause that is longer than the server's history are they needed, to tell which
- *     have ended; too many for a ConfigMap are not kept
+ * @param version the resourceVersion from which a watch resumes
+ * @param pods that ran at that version; empty if they are unknown, as when there are too many for a ConfigMap
+ * @param announced whether the receiver got {@code started} for all pods that ran at that version
  */
-record ResumePoint(String version, List<RunningPod> pods) {
-    static final String NAME = "grey-events";
-
+record ResumePoint(String version, Optional<List<RunningPod>> pods, boolean announced) {
+    private static final String ANNOUNCED = "announced";
     private static final String VERSION = "resourceVersion";
     private static final String PODS = "pods.json.gz";
     /** Kubernetes takes a MiB. */
@@ -33,42 +33,39 @@ record ResumePoint(String version, List<RunningPod> pods) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    ResumePoint {
-        pods = List.copyOf(pods);
+    /** The same position, for a receiver that may not know its pods. */
+    ResumePoint unannounced() {
+        return new ResumePoint(version, pods, false);
     }
 
-    /** Empty if somebody has emptied it. */
-    static Optional<ResumePoint> read(ConfigMap kept) {
-        String version = kept.getData() == null ? null : kept.getData().get(VERSION);
-        String pods = kept.getBinaryData() == null ? null : kept.getBinaryData().get(PODS);
-        if (version == null || version.isBlank()) {
-            return Optional.empty();
-        }
-        if (pods == null) {
-            return Optional.of(new ResumePoint(version, List.of()));
-        }
+    /** Returns empty if the ConfigMap has been emptied. */
+    static Optional<ResumePoint> read(ConfigMap stored) {
+        Map<String, String> data = Objects.requireNonNullElse(stored.getData(), Map.of());
+        Optional<String> pods = Optional.ofNullable(stored.getBinaryData()).map(binary -> binary.get(PODS));
+        return Optional.ofNullable(data.get(VERSION))
+                .filter(version -> !version.isBlank())
+                .map(version -> new ResumePoint(
+                        version, pods.flatMap(ResumePoint::unpacked), !"false".equals(data.get(ANNOUNCED))));
+    }
+
+    private static Optional<List<RunningPod>> unpacked(String pods) {
         try (GZIPInputStream in =
                 new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(pods)))) {
-            return Optional.of(new ResumePoint(version, JSON.readValue(in, new TypeReference<List<RunningPod>>() {})));
+            return Optional.of(JSON.readValue(in, new TypeReference<List<RunningPod>>() {}));
         } catch (IOException | IllegalArgumentException e) {
-            // it goes on from there all the same
-            return Optional.of(new ResumePoint(version, List.of()));
+            // A corrupted list counts as unknown; the feed rebuilds it from the cluster.
+            return Optional.empty();
         }
     }
 
-    /** @param before as the cluster has it; empty: it has none yet */
-    static ConfigMap write(Optional<ConfigMap> before, String namespace, String version, Collection<RunningPod> pods) {
-        byte[] packed = packed(pods);
-        ConfigMapBuilder kept = before.map(ConfigMapBuilder::new).orElseGet(() -> new ConfigMapBuilder()
-                .withNewMetadata()
-                .withName(NAME)
-                .withNamespace(namespace)
-                .endMetadata());
-        return kept.withData(Map.of(VERSION, version))
-                .withBinaryData(
-                        packed.length > LONGEST
-                                ? Map.of()
-                                : Map.of(PODS, Base64.getEncoder().encodeToString(packed)))
+    /** Returns the ConfigMap with this position as its content. */
+    ConfigMap write(ConfigMap before) {
+        return new ConfigMapBuilder(before)
+                .withData(Map.of(VERSION, version, ANNOUNCED, String.valueOf(announced)))
+                .withBinaryData(pods.map(ResumePoint::packed)
+                        .filter(packed -> packed.length <= LONGEST)
+                        .map(packed -> Map.of(PODS, Base64.getEncoder().encodeToString(packed)))
+                        .orElse(Map.of()))
                 .build();
     }
 

@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.events;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import java.util.Optional;
 
 /**
  * A pod that runs, as others are told of it.
@@ -13,12 +12,9 @@ import java.util.Optional;
 record RunningPod(
         String uid, String namespace, String name, String app, String image, String ip, String node, boolean own) {
 
-    /** Empty while it has no address, and after its containers have ended. */
-    static Optional<RunningPod> of(Pod pod, String app) {
-        if (!runs(pod)) {
-            return Optional.empty();
-        }
-        return Optional.of(new RunningPod(
+    /** @param pod has an address */
+    static RunningPod of(Pod pod, String app) {
+        return new RunningPod(
                 pod.getMetadata().getUid(),
                 pod.getMetadata().getNamespace(),
                 pod.getMetadata().getName(),
@@ -26,13 +22,21 @@ record RunningPod(
                 pod.getSpec().getContainers().get(0).getImage(),
                 pod.getStatus().getPodIP(),
                 String.valueOf(pod.getSpec().getNodeName()),
-                !Boolean.TRUE.equals(pod.getSpec().getHostNetwork())));
+                !Boolean.TRUE.equals(pod.getSpec().getHostNetwork()));
     }
 
     static boolean runs(Pod pod) {
-        return pod.getStatus() != null
-                && "Running".equals(pod.getStatus().getPhase())
-                && pod.getStatus().getPodIP() != null;
+        return hasAddress(pod) && "Running".equals(pod.getStatus().getPhase());
+    }
+
+    static boolean hasAddress(Pod pod) {
+        return pod.getStatus() != null && pod.getStatus().getPodIP() != null;
+    }
+
+    /** Whether the pod is in a phase that it never leaves. */
+    static boolean hasEnded(Pod pod) {
+        String phase = pod.getStatus() == null ? "" : pod.getStatus().getPhase();
+        return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
 
     /** For messages: {@code shop/cart-5d8f-x2k4v}. */

@@ -56,6 +56,13 @@ final class SharedAddresses {
         });
     }
 
+    /** Drops the addresses of a cluster that is no longer watched. */
+    void forget(String cluster) {
+        users.values()
+                .forEach(here -> here.values().removeIf(pod -> pod.cluster().equals(cluster)));
+        users.values().removeIf(Map::isEmpty);
+    }
+
     private void look(String cluster, RunningPod pod) {
         Map<String, Pod> here = users.getOrDefault(place(cluster, pod), Map.of());
         if (here.size() > 1 && here.containsKey(pod.uid())) {

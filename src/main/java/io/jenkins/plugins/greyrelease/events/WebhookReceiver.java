@@ -6,13 +6,19 @@ import io.jenkins.plugins.greyrelease.http.RetryingClient;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
+import io.jenkins.plugins.greyrelease.runtime.Redaction;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Sends events by HTTP, in CloudEvents' structured mode. A receiver that does not answer is waited for; only an event
@@ -21,10 +27,15 @@ import java.util.function.Consumer;
 final class WebhookReceiver implements EventReceiver {
     private static final Duration FIRST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofMinutes(1);
+    /** Other statuses, such as 405 and 415, mean a wrong URL or proxy, and would drop every event. */
+    private static final Set<Integer> REJECTIONS = Set.of(400, 409, 422);
+    /** Shorter parts of a URL, such as {@code pods}, are ordinary words in an error message. */
+    private static final int SHORTEST_SECRET = 8;
 
     private final URI url;
     private final ServiceLogin login;
     private final HttpCaller caller;
+    private final Redaction redaction;
     private final Scheduler scheduler;
     private final Ids ids;
     private final Consumer<String> log;
@@ -33,20 +44,21 @@ final class WebhookReceiver implements EventReceiver {
     WebhookReceiver(URI url, ServiceLogin login, RetryingClient client, Ids ids, Consumer<String> log) {
         this.url = url;
         this.login = login;
-        this.caller = new HttpCaller("receiver of events", client).quiet();
+        this.caller = new HttpCaller("receiver of events", client).once().quiet();
+        this.redaction = Redaction.of(List.of()).and(partsOf(url));
         this.scheduler = client.scheduler();
         this.ids = ids;
         this.log = log;
     }
 
     @Override
-    public CompletableFuture<Void> take(PodEvent event) {
+    public CompletableFuture<Void> take(PodEvent event, Executor gate) {
         CompletableFuture<Void> taken = new CompletableFuture<>();
-        send(event, new Backoff(ids, FIRST, LONGEST), taken);
+        gate.execute(() -> send(event, gate, new Backoff(ids, FIRST, LONGEST), taken));
         return taken;
     }
 
-    private void send(PodEvent event, Backoff backoff, CompletableFuture<Void> taken) {
+    private void send(PodEvent event, Executor gate, Backoff backoff, CompletableFuture<Void> taken) {
         HttpRequest.Builder request = HttpRequest.newBuilder(url)
                 .header("Content-Type", "application/cloudevents+json; charset=UTF-8")
                 .POST(BodyPublishers.ofByteArray(event.body()));
@@ -55,22 +67,29 @@ final class WebhookReceiver implements EventReceiver {
             if (failure == null) {
                 taken.complete(null);
             } else if (refused(failure)) {
-                log.accept(HttpFailure.words(failure) + ". This event is left out");
+                log.accept(redaction.apply(HttpFailure.words(failure)) + ". This event is left out");
                 taken.complete(null);
             } else {
                 if (backoff.failures() == 0) {
-                    log.accept(HttpFailure.words(failure) + ". Events wait until it takes them");
+                    log.accept(redaction.apply(HttpFailure.words(failure)) + ". Events wait until it takes them");
                 }
-                scheduler.after(backoff.next(), () -> send(event, backoff, taken));
+                scheduler.after(backoff.next(), () -> gate.execute(() -> send(event, gate, backoff, taken)));
             }
         });
     }
 
-    /** Whether it is about this event: a wrong address or login is mended while all events wait. */
+    /** Whether the receiver rejects this one event. After other failures, all events wait. */
     private static boolean refused(Throwable failure) {
         return HttpFailure.in(failure)
-                .filter(why ->
-                        why.reason() == HttpFailure.Reason.INVALID || why.reason() == HttpFailure.Reason.CONFLICT)
+                .filter(why -> REJECTIONS.contains(why.status()))
                 .isPresent();
+    }
+
+    /** Webhook URLs carry tokens in their path or query, and error pages repeat the URL. */
+    private static List<String> partsOf(URI url) {
+        String query = Objects.toString(url.getQuery(), "");
+        return Stream.concat(Stream.of(url.getPath(), query), Stream.of((url.getPath() + "/" + query).split("[/&=]")))
+                .filter(part -> part.length() >= SHORTEST_SECRET)
+                .toList();
     }
 }

@@ -21,6 +21,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,10 +92,42 @@ class EventsCommandTest {
     }
 
     @Test
+    void eventsWaitWhileTheUrlIsWrongAndTheLogHasNoSecretOfIt() throws Exception {
+        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        AtomicBoolean first = new AtomicBoolean(true);
+        receiver.createContext("/", call -> {
+            heard.add(new String(call.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            byte[] page = ("Cannot POST " + call.getRequestURI()).getBytes(StandardCharsets.UTF_8);
+            call.sendResponseHeaders(first.getAndSet(false) ? 405 : 200, page.length);
+            call.getResponseBody().write(page);
+            call.close();
+        });
+        receiver.start();
+        String url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/hooks/s3cretpath?key=s3cretkey";
+        Thread command =
+                new Thread(() -> shell.grey("events", "--context", "gd9-a", "--kubeconfig", kubeconfig, "--to", url));
+        command.start();
+        String rejected = heard.poll(LastResort.MINUTES, TimeUnit.MINUTES);
+        String next = heard.poll(LastResort.MINUTES, TimeUnit.MINUTES);
+        command.interrupt();
+        command.join();
+        receiver.stop(0);
+        assertThat(next).isNotNull().isEqualTo(rejected);
+        assertThat(shell.err()).contains("405", "Events wait").doesNotContain("s3cret");
+    }
+
+    @Test
     void wrongOptionsAreRefused() {
         assertThat(shell.grey("events", "--to", "cmdb.example/pods", "--context", "gd9-a"))
                 .isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).contains("--to: must be an address such as https://");
+        assertThat(shell.grey("events", "--to", "https://cmdb.example/a b?key=s3cret", "--context", "gd9-a"))
+                .isEqualTo(ExitCodes.BAD_INPUT);
+        assertThat(shell.err()).contains("--to: must be an address").doesNotContain("s3cret");
+        assertThat(shell.grey("events", "--name", "My CMDB", "--context", "gd9-a"))
+                .isEqualTo(ExitCodes.BAD_INPUT);
+        assertThat(shell.err()).contains("--name: must be a Kubernetes label name");
         assertThat(shell.grey("events", "--login", "cmdb", "--context", "gd9-a"))
                 .isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.err()).contains("--login is only for an address: --to");

@@ -77,8 +77,14 @@ class EventsServiceTest {
         Scheduler time = life.scheduler(rig.time);
         EventsService service = new EventsService(
                 fleet,
-                new EventsService.Place("default", "p" + rig.ids().next(6), time, rig.ids(), ProcessProof.NONE),
-                event -> life.alive() ? take(event) : new CompletableFuture<>(),
+                new EventsService.Place(
+                        "default",
+                        Optional.of(EventDestination.STDOUT),
+                        "p" + rig.ids().next(6),
+                        time,
+                        rig.ids(),
+                        ProcessProof.NONE),
+                (event, gate) -> CompletableFuture.completedFuture(event).thenComposeAsync(this::take, gate),
                 log::add);
         service.start();
         return service;
@@ -263,6 +269,21 @@ class EventsServiceTest {
         assertThat(log)
                 .anyMatch(line ->
                         line.matches("shop/cart-\\S+ in gd9-. and shop/cart-\\S+ in gd9-. have the address .*"));
+    }
+
+    @Test
+    void aSharedAddressIsFoundWhenTwoProcessesServeOneClusterEach() {
+        rig.ports.get("gd9-b").down();
+        ControllerProcess first = new ControllerProcess();
+        begin(first, inOneNetwork(rig.fleet(first)));
+        passes(5);
+        ControllerProcess second = new ControllerProcess();
+        List<FleetMember> members = rig.fleet(second).members().stream()
+                .map(each -> new FleetMember(each.spec(), second.cluster(rig.port(each.name()))))
+                .toList();
+        begin(second, inOneNetwork(new Fleet(members)));
+        passes(120);
+        assertThat(told).anyMatch(event -> event.kind() == PodEvent.Kind.ADDRESS_SHARED);
     }
 
     @Test

@@ -166,7 +166,7 @@ public final class LeaseKeeper {
     }
 
     /** Stops renewing and says nothing. */
-    void detach() {
+    public void detach() {
         stopped = true;
         cancel();
     }

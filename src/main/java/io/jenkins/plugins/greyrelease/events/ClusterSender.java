@@ -1,0 +1,177 @@
+package io.jenkins.plugins.greyrelease.events;
+
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
+import io.jenkins.plugins.greyrelease.release.cluster.LeaseKeeper;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Sends the events of one cluster while this process holds the destination's Lease in that cluster. An outage of
+ * another cluster therefore does not stop them.
+ *
+ * <p>Threads: everything on the service's executor.
+ */
+final class ClusterSender {
+    /** An old process saves its position 10 seconds after a bookmark, and a watch gets a bookmark every minute. */
+    static final Duration OLD_PROCESS_SILENCE = Duration.ofSeconds(90);
+
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+
+    private final Cluster cluster;
+    private final EventDestination destination;
+    private final FeedContext context;
+    private final UpgradeGuard guard;
+    private final boolean sharesNetwork;
+    private LeaseKeeper lease;
+    private boolean acquired;
+    private boolean failing;
+    private boolean stopped;
+    private String otherHolder = "";
+    /** Completes when this cluster shows that no old process sends its events; null while that is not needed. */
+    private CompletableFuture<Void> noOldProcess;
+
+    private Optional<SendGate> gate = Optional.empty();
+    private Optional<PodFeed> feed = Optional.empty();
+
+    /** @param sharesNetwork whether its addresses must be known even while another process sends its events */
+    ClusterSender(
+            Cluster cluster,
+            EventDestination destination,
+            FeedContext context,
+            UpgradeGuard guard,
+            boolean sharesNetwork) {
+        this.cluster = cluster;
+        this.destination = destination;
+        this.context = context;
+        this.guard = guard;
+        this.sharesNetwork = sharesNetwork;
+    }
+
+    void start() {
+        EventsService.Place place = context.place();
+        acquired = false;
+        lease = new LeaseKeeper(
+                new LeaseKeeper.Place(
+                        cluster, place.namespace(), destination.objectName(), place.holder(), place.proof()),
+                place.scheduler(),
+                place.ids(),
+                context.serial());
+        lease.acquire(this::leaseChanged, this::leaseFailed).thenRun(() -> acquired = true);
+    }
+
+    /** Present while this process sends the events of the cluster. */
+    Optional<SendGate> gate() {
+        return gate;
+    }
+
+    private void leaseChanged() {
+        failing = false;
+        if (lease.lost()) {
+            otherHolder = lease.other();
+            log(otherHolder + " tells of events from now on; this process waits");
+            start();
+        } else if (acquired) {
+            otherHolder = "";
+        } else if (!lease.other().equals(otherHolder)) {
+            otherHolder = lease.other();
+            log(otherHolder + " tells of events; this process waits until it ends");
+        }
+        reconcile();
+    }
+
+    private void leaseFailed(KubeException cause) {
+        if (!failing && cause.reason() != Reason.CONFLICT) {
+            failing = true;
+            context.log()
+                    .accept(cause.getMessage() + ". The events of " + cluster.name()
+                            + " wait until its Lease can be written; other clusters are not affected");
+        }
+    }
+
+    /** Starts or stops the feed after the Lease or the guard has changed. */
+    void reconcile() {
+        if (stopped) {
+            return;
+        }
+        boolean sends = acquired && excludesOldProcesses();
+        if (sends && gate.isEmpty()) {
+            closeFeed();
+            SendGate opened = new SendGate(context.serial(), lease::fresh);
+            gate = Optional.of(opened);
+            context.log().accept("tells of the pods of " + cluster.name());
+            run(PodFeed.resuming(cluster, context, opened, new PositionStore(cluster, destination, context)));
+        } else if (!sends && gate.isPresent()) {
+            closeFeed();
+        }
+        gate.ifPresent(SendGate::retry);
+        if (feed.isEmpty() && sharesNetwork && !otherHolder.isEmpty()) {
+            run(PodFeed.observing(cluster, context));
+        }
+    }
+
+    private boolean excludesOldProcesses() {
+        if (guard.state() != UpgradeGuard.State.UNKNOWN) {
+            noOldProcess = null;
+            return guard.state() == UpgradeGuard.State.CLEAR;
+        }
+        if (noOldProcess == null) {
+            noOldProcess = new CompletableFuture<>();
+            awaitOldProcess(noOldProcess, Optional.empty());
+        }
+        return noOldProcess.isDone();
+    }
+
+    /**
+     * An old process continues while the first cluster is down. It is then only visible by the position that it saves.
+     *
+     * @param previous the version of that position one {@link #OLD_PROCESS_SILENCE} ago
+     */
+    private void awaitOldProcess(CompletableFuture<Void> silent, Optional<String> previous) {
+        if (stopped || silent != noOldProcess) {
+            return;
+        }
+        new PositionStore(cluster, destination, context)
+                .newerSharedVersion()
+                .whenComplete((version, failure) -> context.serial().execute(() -> {
+                    if (failure != null) {
+                        leaseFailed(KubeException.of(cluster.name(), "read the saved position", failure));
+                        context.after(RETRY_INTERVAL, () -> awaitOldProcess(silent, previous));
+                    } else if (version.isEmpty() || version.equals(previous)) {
+                        silent.complete(null);
+                        reconcile();
+                    } else {
+                        log("an earlier version of grey events may still be running, and its Lease cannot be read. No"
+                                + " events are sent until ConfigMap " + UpgradeGuard.SHARED_NAME
+                                + " has not changed for " + OLD_PROCESS_SILENCE.toSeconds()
+                                + " seconds. Stop the old process");
+                        context.after(OLD_PROCESS_SILENCE, () -> awaitOldProcess(silent, version));
+                    }
+                }));
+    }
+
+    private void run(PodFeed next) {
+        feed = Optional.of(next);
+        next.start();
+    }
+
+    private void closeFeed() {
+        feed.ifPresent(PodFeed::close);
+        feed = Optional.empty();
+        gate = Optional.empty();
+    }
+
+    private void log(String message) {
+        context.log().accept("[" + cluster.name() + "] " + message);
+    }
+
+    /** Saves the position and releases the Lease. Never fails. */
+    CompletableFuture<Void> stop() {
+        stopped = true;
+        return feed.map(PodFeed::end)
+                .orElseGet(() -> CompletableFuture.completedFuture(null))
+                .thenComposeAsync(saved -> lease.giveUp(), context.serial());
+    }
+}

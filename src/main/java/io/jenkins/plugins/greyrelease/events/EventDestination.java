@@ -1,0 +1,32 @@
+package io.jenkins.plugins.greyrelease.events;
+
+import io.jenkins.plugins.greyrelease.runtime.Hashes;
+import java.net.URI;
+import java.util.Locale;
+
+/**
+ * Identifies a receiver of events. Each destination has its own Lease and saved position in each cluster.
+ *
+ * @param name a DNS label; never contains a part of a URL, because URLs may contain secrets
+ */
+public record EventDestination(String name) {
+    /** Standard output, redirected to a file or a pipe. */
+    public static final EventDestination STDOUT = new EventDestination("stdout");
+
+    private static final int HASH_DIGITS = 12;
+
+    /** Ignores what does not change the receiver: credentials, fragment, default port and the case of the host. */
+    public static EventDestination of(URI url) {
+        int usualPort = "https".equals(url.getScheme()) ? 443 : 80;
+        String normalized = url.getScheme() + "://" + url.getHost().toLowerCase(Locale.ROOT) + ":"
+                + (url.getPort() < 0 ? usualPort : url.getPort())
+                + (url.getRawPath().isEmpty() ? "/" : url.getRawPath())
+                + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
+        return new EventDestination(Hashes.sha256(normalized).substring(0, HASH_DIGITS));
+    }
+
+    /** The name of its Leases and ConfigMaps. */
+    public String objectName() {
+        return UpgradeGuard.SHARED_NAME + "-" + name;
+    }
+}

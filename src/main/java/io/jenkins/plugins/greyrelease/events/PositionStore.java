@@ -1,0 +1,89 @@
+package io.jenkins.plugins.greyrelease.events;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
+import io.jenkins.plugins.greyrelease.runtime.Causes;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Loads and saves the position of one destination in one cluster.
+ *
+ * <p>Threads: everything on the service's executor.
+ */
+final class PositionStore {
+    private final Cluster cluster;
+    private final FeedContext context;
+    private final String name;
+    private Optional<ConfigMap> stored = Optional.empty();
+
+    PositionStore(Cluster cluster, EventDestination destination, FeedContext context) {
+        this.cluster = cluster;
+        this.context = context;
+        this.name = destination.objectName();
+    }
+
+    /**
+     * Falls back to the position that earlier versions shared among all destinations. That position may or may not be
+     * ours, so the events after it are sent, and its running pods are announced again.
+     */
+    CompletableFuture<Optional<ResumePoint>> load() {
+        return reload().thenCompose(own -> own.isPresent()
+                ? CompletableFuture.completedFuture(own.flatMap(ResumePoint::read))
+                : find(UpgradeGuard.SHARED_NAME)
+                        .thenApply(shared -> shared.flatMap(ResumePoint::read).map(ResumePoint::unannounced)));
+    }
+
+    /** The resourceVersion of the position of earlier versions; empty if there is none, or if ours is newer. */
+    CompletableFuture<Optional<String>> newerSharedVersion() {
+        return find(UpgradeGuard.SHARED_NAME)
+                .thenCombine(find(name), (shared, own) -> shared.map(PositionStore::version)
+                        .filter(version -> own.isEmpty() || !ResourceVersions.isNewer(version(own.get()), version)));
+    }
+
+    private static String version(ConfigMap map) {
+        return map.getMetadata().getResourceVersion();
+    }
+
+    /** Returns whether the position was saved. Logs a failure and never fails. */
+    CompletableFuture<Boolean> save(ResumePoint point) {
+        ConfigMap wanted = point.write(stored.orElseGet(() -> new ConfigMapBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withNamespace(context.place().namespace())
+                .endMetadata()
+                .build()));
+        CompletableFuture<ConfigMap> written = stored.isEmpty()
+                ? cluster.create(Kind.CONFIG_MAP, wanted, WriteOptions.FOR_REAL)
+                : cluster.update(Kind.CONFIG_MAP, stored.get(), wanted, WriteOptions.FOR_REAL);
+        return written.thenApplyAsync(
+                        saved -> {
+                            stored = Optional.of(saved);
+                            return true;
+                        },
+                        context.serial())
+                .exceptionallyCompose(failure -> {
+                    context.log().accept(Causes.words(failure) + ". If this process ends now, events are told again");
+                    // If the reload fails too, the next save logs its own failure and reloads again.
+                    return reload().handle((found, unreachable) -> false);
+                });
+    }
+
+    private CompletableFuture<Optional<ConfigMap>> reload() {
+        return find(name)
+                .thenApplyAsync(
+                        found -> {
+                            stored = found;
+                            return found;
+                        },
+                        context.serial());
+    }
+
+    private CompletableFuture<Optional<ConfigMap>> find(String configMap) {
+        return KubeCalls.find(cluster, Kind.CONFIG_MAP, context.place().namespace(), configMap);
+    }
+}

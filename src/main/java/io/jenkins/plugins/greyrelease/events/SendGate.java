@@ -1,0 +1,52 @@
+package io.jenkins.plugins.greyrelease.events;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs attempts to send only while a Lease is valid. A process that has lost its Lease would otherwise deliver an old
+ * event after newer ones of the next holder.
+ *
+ * <p>Threads: {@link #execute} on any thread, everything else on the service's executor.
+ */
+final class SendGate implements Executor {
+    private final Executor serial;
+    private final BooleanSupplier valid;
+    private final List<Runnable> delayed = new ArrayList<>();
+    private boolean closed;
+
+    SendGate(Executor serial, BooleanSupplier valid) {
+        this.serial = serial;
+        this.valid = valid;
+    }
+
+    @Override
+    public void execute(Runnable attempt) {
+        serial.execute(() -> {
+            if (isOpen()) {
+                attempt.run();
+            } else if (!closed) {
+                delayed.add(attempt);
+            }
+        });
+    }
+
+    boolean isOpen() {
+        return !closed && valid.getAsBoolean();
+    }
+
+    /** Retries the delayed attempts, after the Lease was renewed. */
+    void retry() {
+        List<Runnable> due = List.copyOf(delayed);
+        delayed.clear();
+        due.forEach(this::execute);
+    }
+
+    /** Drops all attempts from now on. */
+    void close() {
+        closed = true;
+        delayed.clear();
+    }
+}
