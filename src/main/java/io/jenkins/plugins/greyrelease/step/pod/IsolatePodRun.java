@@ -2,15 +2,16 @@ package io.jenkins.plugins.greyrelease.step.pod;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.jenkins.plugins.greyrelease.disruption.IsolatedPod;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
-import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.Selector;
-import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.AppDeeds;
+import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
@@ -23,32 +24,33 @@ import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import io.jenkins.plugins.greyrelease.step.pod.PodFinder.Role;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * {@code isolatePod}: one write takes the pod out of everything and limits its time. Its ReplicaSet then lets it go and
- * makes another one.
+ * {@code isolatePod}: chooses the pod and reports the result. One write takes the pod out of everything and limits its
+ * time. Its ReplicaSet then lets it go and makes another one.
  *
  * <p>Threads: as {@link StepEnvironment} says.
  */
 final class IsolatePodRun implements RunningTask {
-    /** How often to look and decide again after a conflict. */
-    private static final int MOST_LOOKS = 5;
-
     private static final Duration PAUSE = Duration.ofSeconds(1);
     /** How often to look for the pod that takes its place. */
     private static final int WAITS = 30;
     /** Under this name the step notes which pod it takes, so that it takes no other one after a restart. */
     private static final String CHOSEN = "isolated";
+    /** The cluster of that pod; a step that an earlier version started has not stored it. */
+    private static final String CHOSEN_CLUSTER = "isolatedIn";
 
     private final StepEnvironment host;
     private final IsolatePodArgs args;
@@ -64,7 +66,7 @@ final class IsolatePodRun implements RunningTask {
 
     @Override
     public CompletableFuture<StepOutcome> start() {
-        return isolate(1).exceptionally(failure -> {
+        return isolate().exceptionally(failure -> {
             Throwable cause = Causes.of(failure);
             if (cause instanceof RefusedException || cause instanceof KubeException) {
                 return new StepOutcome(Status.of(cause), cause.getMessage(), Map.of());
@@ -83,15 +85,14 @@ final class IsolatePodRun implements RunningTask {
         return status;
     }
 
-    private CompletableFuture<StepOutcome> isolate(int looks) {
+    private CompletableFuture<StepOutcome> isolate() {
         status = "looks at the pods of " + args.deployment();
-        return Futures.all(members.stream().map(this::look).toList())
-                .thenCompose(this::decide)
-                .exceptionallyCompose(failure -> Causes.of(failure) instanceof KubeException kube
-                                && kube.reason() == Reason.CONFLICT
-                                && looks < MOST_LOOKS
-                        ? isolate(looks + 1)
-                        : CompletableFuture.failedFuture(failure));
+        Optional<String> chosen = host.kept(CHOSEN).flatMap(pod -> host.kept(CHOSEN_CLUSTER));
+        return Futures.all(members.stream()
+                        .filter(each -> chosen.map(each.name()::equals).orElse(true))
+                        .map(this::look)
+                        .toList())
+                .thenCompose(this::decide);
     }
 
     /** The answer of a cluster, or why there is none. */
@@ -108,23 +109,19 @@ final class IsolatePodRun implements RunningTask {
 
     private CompletableFuture<StepOutcome> decide(List<Look> looks) {
         if (stoppedBy != null) {
-            return CompletableFuture.completedFuture(
-                    new StepOutcome(Status.ABORTED, "stopped by " + stoppedBy + "; nothing was changed", Map.of()));
+            return CompletableFuture.completedFuture(aborted());
         }
         List<KubeException> failures =
                 looks.stream().flatMap(each -> each.failure().stream()).toList();
         List<PodSurroundings> seen =
                 looks.stream().flatMap(each -> each.seen().stream()).toList();
         Optional<String> name = host.kept(CHOSEN).or(args::pod);
-        Optional<IsolatedPod> done = seen.stream()
-                .flatMap(each -> each.isolated().stream())
-                .filter(each -> name.filter(each.name()::equals).isPresent())
-                .findFirst();
-        if (done.isPresent()) {
-            host.log("[" + done.get().cluster() + "] pod " + done.get().name() + " is isolated already"
-                    + until(done.get()));
-            return CompletableFuture.completedFuture(
-                    new StepOutcome(Status.SUCCESS, "", result(done.get(), "", List.of())));
+        for (PodSurroundings where : seen) {
+            Optional<IsolatedPod> done = name.flatMap(where::isolated);
+            if (done.isPresent()
+                    && seen.stream().noneMatch(other -> runs(other, done.get().name()))) {
+                return alreadyIsolated(where, done.get());
+            }
         }
         PodChoice choice;
         try {
@@ -141,47 +138,54 @@ final class IsolatePodRun implements RunningTask {
         return isolate(choice);
     }
 
-    private CompletableFuture<StepOutcome> isolate(PodChoice choice) {
-        Pod pod = choice.pod();
-        PodSurroundings where = choice.where();
-        Optional<String> needed = where.needs(pod);
-        if (needed.isPresent() && !args.force()) {
-            throw new RefusedException("pod " + choice.name() + " in "
-                    + where.cluster().name() + " is ready, and " + needed.get()
-                    + ", or give force: true. Nothing was changed");
-        }
-        LabelRemoval labels = LabelRemoval.of(pod.getMetadata().getLabels(), where.finders());
-        labels.staying().stream()
-                .filter(each -> each.role() == Role.OWNS)
-                .findFirst()
-                .ifPresent(owner -> {
-                    throw new RefusedException(owner.named() + " in "
-                            + where.cluster().name()
-                            + " takes up every pod that has no owner, whatever its labels; change its selector first");
-                });
-        Instant now = host.scheduler().now();
-        Pod wanted = IsolatedPod.of(pod, labels, args.deployment(), host.by(), now, args.keep());
-        status = "isolates pod " + choice.name() + " in " + where.cluster().name();
-        return host.keep(CHOSEN, choice.name())
-                .thenCompose(kept -> where.cluster().update(Kind.POD, pod, wanted, WriteOptions.FOR_REAL))
-                .thenCompose(written -> {
-                    IsolatedPod isolated = IsolatedPod.read(where.cluster().name(), written)
-                            .orElseThrow(() -> new IllegalStateException("the API server dropped our label"));
-                    tell(choice, isolated, labels);
-                    return record(where.cluster(), isolated, now)
-                            .thenCompose(recorded -> successor(where, pod, WAITS))
-                            .thenApply(
-                                    next -> new StepOutcome(Status.SUCCESS, "", result(isolated, next, ended(labels))));
-                });
+    private static boolean runs(PodSurroundings where, String pod) {
+        return where.pods().stream()
+                .anyMatch(each -> each.getMetadata().getName().equals(pod));
     }
 
-    private void tell(PodChoice choice, IsolatedPod isolated, LabelRemoval labels) {
+    private StepOutcome aborted() {
+        return new StepOutcome(Status.ABORTED, "stopped by " + stoppedBy + "; nothing was changed", Map.of());
+    }
+
+    private CompletableFuture<StepOutcome> alreadyIsolated(PodSurroundings where, IsolatedPod pod) {
+        host.log("[" + pod.cluster() + "] pod " + pod.name() + " is isolated already" + until(pod));
+        return record(where.cluster(), pod)
+                .thenApply(
+                        recorded -> new StepOutcome(Status.SUCCESS, "", result(pod, "", ended(removal(where, pod)))));
+    }
+
+    private CompletableFuture<StepOutcome> isolate(PodChoice choice) {
+        PodSurroundings where = choice.where();
+        status = "isolates pod " + choice.name() + " in " + where.cluster().name();
+        return host.keep(CHOSEN_CLUSTER, where.cluster().name())
+                .thenCompose(kept -> host.keep(CHOSEN, choice.name()))
+                .thenCompose(kept -> new PodIsolation(host, args, choice, () -> stoppedBy != null).run(where))
+                .thenCompose(isolated -> isolated.map(pod -> finish(choice, pod))
+                        .orElseGet(() -> CompletableFuture.completedFuture(aborted())));
+    }
+
+    private CompletableFuture<StepOutcome> finish(PodChoice choice, IsolatedPod isolated) {
+        PodSurroundings where = choice.where();
+        LabelRemoval labels = removal(where, isolated);
+        tell(isolated, labels);
+        return record(where.cluster(), isolated)
+                .thenCompose(recorded -> successor(where, choice.pod(), WAITS))
+                .thenApply(next -> new StepOutcome(Status.SUCCESS, "", result(isolated, next, ended(labels))));
+    }
+
+    private static LabelRemoval removal(PodSurroundings where, IsolatedPod pod) {
+        Map<String, String> before = new TreeMap<>(pod.pod().getMetadata().getLabels());
+        before.putAll(pod.removedLabels());
+        return LabelRemoval.of(before, where.finders());
+    }
+
+    private void tell(IsolatedPod isolated, LabelRemoval labels) {
         String cluster = "[" + isolated.cluster() + "] ";
-        int restarts = PodState.restarts(choice.pod());
-        host.log(cluster + "pod " + isolated.name() + " (" + CountText.of(restarts, "restart")
-                + ") is isolated on " + isolated.pod().getSpec().getNodeName() + until(isolated)
+        int restarts = PodState.restarts(isolated.pod());
+        host.log(cluster + "pod " + isolated.name() + " (" + CountText.of(restarts, "restart") + ") is isolated on "
+                + Objects.toString(isolated.pod().getSpec().getNodeName(), "no node") + until(isolated)
                 + "; it lost the labels "
-                + String.join(", ", labels.removed(choice.pod().getMetadata().getLabels())));
+                + String.join(", ", new TreeSet<>(isolated.removedLabels().keySet())));
         labels.ended()
                 .forEach(policy -> host.log(cluster + policy.named()
                         + (policy.role() == Role.LIMITS
@@ -201,10 +205,22 @@ final class IsolatePodRun implements RunningTask {
         return labels.ended().stream().map(PodFinder::named).distinct().toList();
     }
 
-    /** The pod is isolated already: a record that cannot be written does not change that. */
-    private CompletableFuture<Void> record(Cluster cluster, IsolatedPod pod, Instant now) {
-        String text = "pod " + pod.name() + " isolated for " + Durations.shown(args.keep());
-        return AppDeeds.add(cluster, args.namespace(), args.deployment(), new AppDeeds.Deed(now, host.by(), text))
+    /**
+     * Adds the isolation to the history unless it is there: the process that isolated the pod may have been killed
+     * first. A failure is only logged, because the pod is isolated anyway.
+     */
+    private CompletableFuture<Void> record(Cluster cluster, IsolatedPod pod) {
+        if (!pod.by().equals(host.by())) {
+            return CompletableFuture.completedFuture(null);
+        }
+        String text = "pod " + pod.name() + " isolated for ";
+        AppDeeds.Deed deed = new AppDeeds.Deed(host.scheduler().now(), host.by(), text + Durations.shown(args.keep()));
+        return KubeCalls.find(cluster, Kind.CONFIG_MAP, args.namespace(), ReleaseLabels.own(args.deployment()))
+                .thenCompose(history -> history.stream()
+                                .flatMap(map -> AppDeeds.in(map).stream())
+                                .anyMatch(each -> each.text().startsWith(text))
+                        ? CompletableFuture.<Void>completedFuture(null)
+                        : AppDeeds.add(cluster, args.namespace(), args.deployment(), deed))
                 .exceptionally(failure -> {
                     host.log("[" + cluster.name() + "] not in the history: " + Causes.words(failure));
                     return null;

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -65,12 +64,5 @@ record LabelRemoval(Map<String, String> kept, List<PodFinder> ended, List<PodFin
                                         each.finds(kept) && each.demands().contains(key))
                                 .count())
                         .thenComparing(Comparator.naturalOrder()));
-    }
-
-    /** The labels that go, by name. */
-    Set<String> removed(Map<String, String> labels) {
-        Set<String> removed = new TreeSet<>(labels.keySet());
-        removed.removeAll(kept.keySet());
-        return removed;
     }
 }

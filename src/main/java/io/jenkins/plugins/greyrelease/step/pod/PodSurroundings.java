@@ -5,9 +5,11 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.jenkins.plugins.greyrelease.disruption.IsolatedPod;
 import io.jenkins.plugins.greyrelease.disruption.budget.Budget;
 import io.jenkins.plugins.greyrelease.disruption.budget.Budgets;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
@@ -15,32 +17,42 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Listing;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.step.pod.PodFinder.Role;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * What a cluster shows of an app's pods, and of all that finds them.
  *
- * @param pods those of the app that a ReplicaSet owns and that have not ended
- * @param isolated pods of the namespace that are isolated already
+ * @param pods those of the app that one of its ReplicaSets owns and that have not ended
+ * @param wantedPods the sum of {@code spec.replicas} of those ReplicaSets
+ * @param namespacePods all pods of the namespace that have not ended and are not isolated
+ * @param isolated pods of the app that are isolated already
  * @param finders everything in the namespace that finds pods by their labels
  */
 record PodSurroundings(
         Cluster cluster,
         Deployment app,
         List<Pod> pods,
+        int wantedPods,
+        List<Pod> namespacePods,
         List<IsolatedPod> isolated,
         List<PodFinder> finders,
         Budgets budgets) {
+    private static final String SERVICE = Kind.SERVICE.kind() + " ";
 
     PodSurroundings {
         pods = List.copyOf(pods);
+        namespacePods = List.copyOf(namespacePods);
         isolated = List.copyOf(isolated);
         finders = List.copyOf(finders);
     }
@@ -52,15 +64,15 @@ record PodSurroundings(
 
     private static CompletableFuture<PodSurroundings> around(Cluster cluster, Deployment app) {
         String namespace = app.getMetadata().getNamespace();
-        var pods = pods(cluster, app);
-        var isolated = list(cluster, Kind.POD, namespace, IsolatedPod.ALL);
+        // One list, so that a pod that is being isolated is seen either as claimed or as isolated.
+        var pods = list(cluster, Kind.POD, namespace, Selector.EVERYTHING);
         var sets = list(cluster, Kind.REPLICA_SET, namespace, Selector.EVERYTHING);
         var stateful = list(cluster, Kind.STATEFUL_SET, namespace, Selector.EVERYTHING);
         var daemons = list(cluster, Kind.DAEMON_SET, namespace, Selector.EVERYTHING);
         var services = list(cluster, Kind.SERVICE, namespace, Selector.EVERYTHING);
         var budgets = list(cluster, Kind.PDB, namespace, Selector.EVERYTHING);
         var policies = list(cluster, Kind.NETWORK_POLICY, namespace, Selector.EVERYTHING);
-        return CompletableFuture.allOf(pods, isolated, sets, stateful, daemons, services, budgets, policies)
+        return CompletableFuture.allOf(pods, sets, stateful, daemons, services, budgets, policies)
                 .thenApply(all -> {
                     List<PodFinder> finders = new ArrayList<>();
                     finders.add(finder(Role.COUNTS, app, app.getSpec().getSelector()));
@@ -76,16 +88,51 @@ record PodSurroundings(
                     services.join().forEach(each -> service(each).ifPresent(finders::add));
                     budgets.join().forEach(each -> budget(each).ifPresent(finders::add));
                     policies.join().forEach(each -> policy(each).forEach(finders::add));
-                    return new PodSurroundings(
-                            cluster,
-                            app,
-                            pods.join(),
-                            isolated.join().stream()
-                                    .flatMap(each -> IsolatedPod.read(cluster.name(), each).stream())
-                                    .toList(),
-                            finders,
-                            Budgets.of(budgets.join()));
+                    return of(cluster, app, pods.join(), sets.join(), finders, Budgets.of(budgets.join()));
                 });
+    }
+
+    private static PodSurroundings of(
+            Cluster cluster,
+            Deployment app,
+            List<Pod> all,
+            List<ReplicaSet> sets,
+            List<PodFinder> finders,
+            Budgets budgets) {
+        Map<String, Integer> ownSets = sets.stream()
+                .filter(set -> belongsTo(app, set))
+                .collect(Collectors.toMap(set -> set.getMetadata().getUid(), Workloads::replicas));
+        // A pod whose labels a user has restored serves again, although it still has our mark.
+        Predicate<Pod> selected = pod ->
+                Selector.matches(app.getSpec().getSelector(), pod.getMetadata().getLabels());
+        List<Pod> active = all.stream()
+                .filter(PodState::active)
+                .filter(selected.or(pod -> IsolatedPod.read(cluster.name(), pod).isEmpty()))
+                .toList();
+        List<Pod> own = active.stream()
+                .filter(selected)
+                .filter(pod -> Workloads.controller(pod.getMetadata())
+                        .filter(owner -> ownSets.containsKey(owner.getUid()))
+                        .isPresent())
+                .toList();
+        List<IsolatedPod> isolated = all.stream()
+                .filter(selected.negate())
+                .flatMap(pod -> IsolatedPod.read(cluster.name(), pod).stream())
+                .filter(pod -> pod.app().isEmpty()
+                        || pod.app().equals(app.getMetadata().getName()))
+                .toList();
+        int wanted = ownSets.values().stream().mapToInt(Integer::intValue).sum();
+        return new PodSurroundings(cluster, app, own, wanted, active, isolated, finders, budgets);
+    }
+
+    /** Another Deployment may select the same labels. A canary's ReplicaSet has no owner during the hand-over. */
+    private static boolean belongsTo(Deployment app, ReplicaSet set) {
+        String release = Workloads.label(app, ReleaseLabels.RELEASE);
+        return Workloads.owns(app, set)
+                || !release.isEmpty()
+                        && set.getMetadata()
+                                .getName()
+                                .startsWith(app.getMetadata().getName() + "-" + release + "-");
     }
 
     /** The pods of an app that a ReplicaSet owns and that have not ended, old and new ones of a release among them. */
@@ -142,24 +189,11 @@ record PodSurroundings(
                 : rules.stream().map(peers).filter(list -> list != null).flatMap(List::stream);
     }
 
-    /**
-     * Why a pod should stay in service; empty: nothing speaks against its isolation.
-     *
-     * @param pod one of {@link #pods}
-     */
-    Optional<String> needs(Pod pod) {
-        if (!PodState.ready(pod)) {
-            return Optional.empty();
-        }
-        String name = app.getMetadata().getName();
-        if (pods.stream().filter(PodState::ready).count() < 2) {
-            return Optional.of("no other pod of " + name + " is ready there, so requests would fail until the next one"
-                    + " is; run more pods first");
-        }
-        return budgets.over(pod).stream()
-                .filter(budget ->
-                        budget.standing().filter(now -> now.allowed() == 0).isPresent())
-                .map(budget -> "disruption budget " + budget.name() + " lets no ready pod of " + name + " go now")
-                .findFirst();
+    List<PodFinder> services() {
+        return finders.stream().filter(each -> each.named().startsWith(SERVICE)).toList();
+    }
+
+    Optional<IsolatedPod> isolated(String name) {
+        return isolated.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 }

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
+import io.jenkins.plugins.greyrelease.disruption.IsolatedPod;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Patch;
@@ -16,6 +17,7 @@ import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.rehearsal.StandaloneClusters;
 import io.jenkins.plugins.greyrelease.release.overview.ReleaseHistory;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
+import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import io.jenkins.plugins.greyrelease.step.FakeHost;
@@ -230,6 +232,65 @@ class IsolatePodRunTest {
         assertThat(outcome.message())
                 .startsWith("the app has no pod nobody in a, b; it has cart-")
                 .endsWith(" and 10 more");
+    }
+
+    @Test
+    void theDeadlineIsCountedWithTheClustersClock() {
+        time.advance(Duration.ofHours(10));
+        Scheduler behind = new Scheduler() {
+            @Override
+            public Instant now() {
+                return time.now().minus(Duration.ofHours(8));
+            }
+
+            @Override
+            public Duration elapsed() {
+                return time.elapsed();
+            }
+
+            @Override
+            public Timer after(Duration delay, Runnable task) {
+                return time.after(delay, task);
+            }
+
+            @Override
+            public void execute(Runnable task) {
+                time.execute(task);
+            }
+        };
+        var outcome = new TaskRunner(
+                        IsolatePodArgs.from(
+                                Map.of("app", "cart", "namespace", "shop", "pod", "worst", "clusters", "a")),
+                        new FakeHost(host.fleet(), behind),
+                        TaskRunner.Rules.NONE)
+                .start();
+        time.advance(Duration.ofMinutes(239));
+        String name = (String) outcome.join().result().get("pod");
+        assertThat(pod("a", name).getStatus().getPhase()).isEqualTo("Running");
+        time.advance(Duration.ofMinutes(2));
+        assertThat(pod("a", name).getStatus().getPhase()).isEqualTo("Failed");
+    }
+
+    @Test
+    void aPodWhoseLabelsWereRestoredIsIsolatedAgain() {
+        Pod before = pods("a").get(0);
+        String name = before.getMetadata().getName();
+        isolate(Map.of("pod", name));
+        server("a").scale("kubectl", Kind.DEPLOYMENT, "shop", "cart", 11);
+        server("a")
+                .update(
+                        "kubectl",
+                        Kind.POD,
+                        pod("a", name)
+                                .edit()
+                                .editMetadata()
+                                .addToLabels(before.getMetadata().getLabels())
+                                .endMetadata()
+                                .build());
+        time.advance(Duration.ofMinutes(2));
+        assertThat(pods("a")).anyMatch(each -> each.getMetadata().getName().equals(name));
+        assertThat(isolate(Map.of("pod", name)).status()).isEqualTo(Status.SUCCESS);
+        assertThat(pods("a")).noneMatch(each -> each.getMetadata().getName().equals(name));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.jenkins.plugins.greyrelease.step.pod;
+package io.jenkins.plugins.greyrelease.disruption;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,9 +16,11 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -27,29 +29,38 @@ import java.util.concurrent.CompletableFuture;
  * @param app it was a pod of this Deployment; empty: not known
  * @param by who isolated it, in words
  * @param since when; empty: not known
+ * @param removedLabels the labels that the pod lost
  */
-public record IsolatedPod(String cluster, Pod pod, String app, String by, Optional<Instant> since) {
+public record IsolatedPod(
+        String cluster, Pod pod, String app, String by, Optional<Instant> since, Map<String, String> removedLabels) {
     /** On each isolated pod: the label by which they are found, and the annotation with the rest. */
-    static final String MARK = ReleaseLabels.MANAGER + "/isolated";
+    private static final String MARK = ReleaseLabels.MANAGER + "/isolated";
 
     /** Finds all of them. */
-    static final LabelSelector ALL = Selector.of(Map.of(MARK, "true"));
+    public static final LabelSelector ALL = Selector.of(Map.of(MARK, "true"));
 
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    public IsolatedPod {
+        removedLabels = Map.copyOf(removedLabels);
+    }
 
     /**
      * The pod as it is once it is isolated.
      *
+     * @param kept the labels that stay
+     * @param now by the cluster's clock
      * @param keep how long it runs from now on
      */
-    static Pod of(Pod pod, LabelRemoval labels, String app, String by, Instant now, Duration keep) {
+    public static Pod of(Pod pod, Map<String, String> kept, String app, String by, Instant now, Duration keep) {
         ObjectNode note = JSON.createObjectNode().put("app", app).put("by", by).put("at", now.toString());
         ObjectNode removed = note.putObject("labels");
-        Map<String, String> before = pod.getMetadata().getLabels();
-        labels.removed(before).forEach(key -> removed.put(key, before.get(key)));
+        Map<String, String> lost = new TreeMap<>(labels(pod));
+        lost.keySet().removeAll(kept.keySet());
+        lost.forEach(removed::put);
         return new PodBuilder(pod)
                 .editMetadata()
-                .withLabels(labels.kept())
+                .withLabels(kept)
                 .addToLabels(MARK, "true")
                 .addToAnnotations(MARK, note.toString())
                 .endMetadata()
@@ -60,7 +71,7 @@ public record IsolatedPod(String cluster, Pod pod, String app, String by, Option
     }
 
     /** Counts from the start of the pod. Kubernetes lets nobody raise one that is there. */
-    static long deadline(Pod pod, Instant now, Duration keep) {
+    private static long deadline(Pod pod, Instant now, Duration keep) {
         Duration ran = started(pod).map(start -> Duration.between(start, now)).orElse(Duration.ZERO);
         long wanted = (ran.isNegative() ? keep : ran.plus(keep)).toSeconds();
         Long before = pod.getSpec().getActiveDeadlineSeconds();
@@ -68,7 +79,7 @@ public record IsolatedPod(String cluster, Pod pod, String app, String by, Option
     }
 
     /** Reads what {@link #of} wrote; empty if the pod is not isolated. */
-    static Optional<IsolatedPod> read(String cluster, Pod pod) {
+    public static Optional<IsolatedPod> read(String cluster, Pod pod) {
         if (!ALL.getMatchLabels().entrySet().stream()
                 .allMatch(each -> each.getValue().equals(labels(pod).get(each.getKey())))) {
             return Optional.empty();
@@ -77,15 +88,20 @@ public record IsolatedPod(String cluster, Pod pod, String app, String by, Option
         String text = annotations == null ? "" : annotations.getOrDefault(MARK, "");
         try {
             JsonNode note = JSON.readTree(text);
+            Map<String, String> removed = new TreeMap<>();
+            note.path("labels")
+                    .properties()
+                    .forEach(each -> removed.put(each.getKey(), each.getValue().asText()));
             return Optional.of(new IsolatedPod(
                     cluster,
                     pod,
                     note.path("app").asText(),
                     note.path("by").asText(),
-                    Optional.of(Instant.parse(note.path("at").asText()))));
+                    Optional.of(Instant.parse(note.path("at").asText())),
+                    removed));
         } catch (JsonProcessingException | DateTimeException e) {
             // somebody edited the annotation: the pod is isolated all the same
-            return Optional.of(new IsolatedPod(cluster, pod, "", "", Optional.empty()));
+            return Optional.of(new IsolatedPod(cluster, pod, "", "", Optional.empty(), Map.of()));
         }
     }
 
@@ -121,6 +137,14 @@ public record IsolatedPod(String cluster, Pod pod, String app, String by, Option
     public Optional<Instant> until() {
         Long deadline = pod.getSpec().getActiveDeadlineSeconds();
         return deadline == null ? Optional.empty() : started(pod).map(start -> start.plusSeconds(deadline));
+    }
+
+    /** Explains why a drain does not evict the pod, and what to do. */
+    String drainProblem() {
+        return "was isolated for analysis" + (by.isEmpty() ? "" : " by " + by)
+                + until().map(end -> " until " + end.truncatedTo(ChronoUnit.SECONDS))
+                        .orElse("")
+                + ", and no controller would create it again; wait until it has ended, delete it, or give force: true";
     }
 
     /** Whether it has ended: its logs are still there. */

@@ -1,0 +1,189 @@
+package io.jenkins.plugins.greyrelease.step.pod;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.jenkins.plugins.greyrelease.disruption.IsolatedPod;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
+import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
+import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Isolates one pod, unless it is needed. See {@link IsolationClaim} for concurrent isolations.
+ *
+ * <p>Threads: one call is in progress at a time.
+ */
+final class PodIsolation {
+    private static final int MAX_ATTEMPTS = 20;
+    private static final int MAX_FAILED_WRITES = 2;
+    /** A claim that is still there after this many pauses probably belongs to a killed process. */
+    private static final int PAUSES_FOR_RIVALS = 3;
+
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final StepEnvironment host;
+    private final IsolatePodArgs args;
+    private final Cluster cluster;
+    private final String name;
+    private final BooleanSupplier stopped;
+    private volatile Duration clockOffset = Duration.ZERO;
+    private volatile boolean claimed;
+    private final AtomicInteger attempts = new AtomicInteger();
+    private final AtomicInteger pauses = new AtomicInteger();
+    private final AtomicInteger failedWrites = new AtomicInteger();
+
+    PodIsolation(StepEnvironment host, IsolatePodArgs args, PodChoice choice, BooleanSupplier stopped) {
+        this.host = host;
+        this.args = args;
+        this.cluster = choice.where().cluster();
+        this.name = choice.name();
+        this.stopped = stopped;
+    }
+
+    /**
+     * Isolates the pod.
+     *
+     * @return empty if the step was stopped first; fails with a {@link RefusedException} if the pod must stay
+     */
+    CompletableFuture<Optional<IsolatedPod>> run(PodSurroundings where) {
+        CompletableFuture<Optional<IsolatedPod>> isolated = readClock().thenCompose(read -> attempt(where));
+        return isolated.handle((pod, failure) -> failure == null && pod.isPresent())
+                .thenCompose(done -> done || !claimed ? CompletableFuture.completedFuture(null) : withdraw())
+                .thenCompose(tidy -> isolated);
+    }
+
+    /**
+     * The pod's deadline counts from its start, by the cluster's clock. If ours were used and were behind, the pod
+     * would end early or at once. A dry run returns the API server's time.
+     */
+    private CompletableFuture<Void> readClock() {
+        ConfigMap probe = new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace(args.namespace())
+                .withName(ReleaseLabels.MANAGER + ".clock")
+                .endMetadata()
+                .build();
+        return cluster.create(Kind.CONFIG_MAP, probe, WriteOptions.DRY_RUN)
+                .thenAccept(created -> clockOffset = Duration.between(
+                        host.scheduler().now(),
+                        Instant.parse(created.getMetadata().getCreationTimestamp())))
+                .exceptionally(failure -> {
+                    log("the cluster's clock cannot be read, so 'keep' is counted with this machine's: "
+                            + Causes.words(failure));
+                    return null;
+                });
+    }
+
+    private CompletableFuture<Optional<IsolatedPod>> attempt(PodSurroundings where) {
+        Optional<IsolatedPod> done = where.isolated(name);
+        if (done.isPresent() || stopped.getAsBoolean()) {
+            return CompletableFuture.completedFuture(done);
+        }
+        if (attempts.incrementAndGet() > MAX_ATTEMPTS) {
+            throw rejected("keeps changing, or other isolations keep claiming the app's pods; run the step again");
+        }
+        Pod pod = where.pods().stream()
+                .filter(each -> each.getMetadata().getName().equals(name))
+                .findFirst()
+                .orElseThrow(() -> rejected("has ended or is being deleted; choose another pod"));
+        Pod isolated = isolated(where, pod);
+        if (PodState.ready(pod) && !args.force()) {
+            List<ServingPods> groups = ServingPods.of(where, pod, host.variable("GREY_RELEASE"));
+            groups.stream().filter(group -> group.spare() < 0).findFirst().ifPresent(group -> {
+                throw rejected("is ready, and " + group.problem() + ", or give force: true");
+            });
+            if (!IsolationClaim.isOn(pod)) {
+                claimed = true;
+                return write(pod, IsolationClaim.with(pod, host.by()));
+            }
+            SortedSet<String> rivals = new TreeSet<>();
+            groups.forEach(group ->
+                    group.rivals().forEach(each -> rivals.add(each.getMetadata().getName())));
+            if (!rivals.isEmpty()) {
+                return compete(rivals).thenCompose(settled -> again());
+            }
+        }
+        return write(pod, isolated);
+    }
+
+    private Pod isolated(PodSurroundings where, Pod pod) {
+        LabelRemoval labels = LabelRemoval.of(pod.getMetadata().getLabels(), where.finders());
+        labels.staying().stream()
+                .filter(each -> each.role() == PodFinder.Role.OWNS)
+                .findFirst()
+                .ifPresent(owner -> {
+                    throw new RefusedException(owner.named() + " in " + cluster.name()
+                            + " takes up every pod that has no owner, whatever its labels; change its selector first");
+                });
+        Instant now = host.scheduler().now().plus(clockOffset);
+        return IsolatedPod.of(
+                IsolationClaim.without(pod), labels.kept(), args.deployment(), host.by(), now, args.keep());
+    }
+
+    /** A write whose response was lost may have been applied, so the pod is read again before the step fails. */
+    private CompletableFuture<Optional<IsolatedPod>> write(Pod seen, Pod wanted) {
+        return cluster.update(Kind.POD, seen, wanted, WriteOptions.FOR_REAL)
+                .thenApply(written ->
+                        IsolatedPod.read(cluster.name(), written).filter(pod -> !IsolationClaim.isOn(wanted)))
+                .exceptionally(failure -> {
+                    KubeException cause = KubeException.of(cluster.name(), "isolate pod " + name, failure);
+                    boolean changed = cause.reason() == Reason.CONFLICT || cause.reason() == Reason.NOT_FOUND;
+                    if (changed || cause.passing() && failedWrites.incrementAndGet() <= MAX_FAILED_WRITES) {
+                        return Optional.empty();
+                    }
+                    throw cause;
+                })
+                .thenCompose(done -> done.isPresent() ? CompletableFuture.completedFuture(done) : again());
+    }
+
+    /** The isolation with the first pod name proceeds and the others pause, so that they do not undo each other. */
+    private CompletableFuture<?> compete(SortedSet<String> rivals) {
+        if (name.compareTo(rivals.first()) < 0 || pauses.incrementAndGet() > PAUSES_FOR_RIVALS) {
+            pauses.set(0);
+            return Futures.all(rivals.stream()
+                    .map(rival -> IsolationClaim.remove(cluster, args.namespace(), rival))
+                    .toList());
+        }
+        CompletableFuture<Void> paused = new CompletableFuture<>();
+        host.scheduler().after(PAUSE, () -> paused.complete(null));
+        return paused;
+    }
+
+    private CompletableFuture<Optional<IsolatedPod>> again() {
+        return PodSurroundings.read(cluster, args.namespace(), args.deployment())
+                .thenCompose(this::attempt);
+    }
+
+    private CompletableFuture<Void> withdraw() {
+        return IsolationClaim.remove(cluster, args.namespace(), name).exceptionally(failure -> {
+            log("the claim on pod " + name + " could not be removed: " + Causes.words(failure)
+                    + ". The claim is harmless. Run 'grey isolate --list' to see whether the pod was isolated");
+            return null;
+        });
+    }
+
+    private RefusedException rejected(String problem) {
+        return new RefusedException("pod " + name + " in " + cluster.name() + " " + problem + ". Nothing was changed");
+    }
+
+    private void log(String message) {
+        host.log("[" + cluster.name() + "] " + message);
+    }
+}

@@ -1,0 +1,113 @@
+package io.jenkins.plugins.greyrelease.step.pod;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.jenkins.plugins.greyrelease.disruption.budget.Budget;
+import io.jenkins.plugins.greyrelease.release.snapshot.DrainReservation;
+import io.jenkins.plugins.greyrelease.release.snapshot.EvictablePods;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A group of ready pods that must not shrink too far, such as the pods behind a Service.
+ *
+ * @param others the ready pods of the group, without the pod that is to be isolated
+ * @param spare how many of the others may be isolated as well; negative if even the one pod must stay
+ * @param problem why the pod must stay, for the user
+ */
+record ServingPods(List<Pod> others, int spare, String problem) {
+    ServingPods {
+        others = List.copyOf(others);
+    }
+
+    /**
+     * Finds all groups that a ready pod belongs to.
+     *
+     * @param waitingRelease the id of the release whose check isolates the pod; empty if there is none
+     */
+    static List<ServingPods> of(PodSurroundings where, Pod pod, String waitingRelease) {
+        String app = where.app().getMetadata().getName();
+        List<Pod> others = readyOthers(where.pods(), pod, labels -> true);
+        List<ServingPods> groups = new ArrayList<>();
+        groups.add(new ServingPods(
+                others,
+                others.size() - 1,
+                "no other pod of " + app + " is ready there, so requests would fail until the next one is; run more"
+                        + " pods first"));
+        DrainReservation.on(where.app())
+                .ifPresent(drain -> groups.add(new ServingPods(
+                        others,
+                        others.size() - 1 - drain.pods(),
+                        "node maintenance " + drain.by() + " is about to evict the other ready pods of " + app
+                                + "; wait until they are replaced")));
+        String release = Workloads.label(where.app(), ReleaseLabels.RELEASE);
+        if (!release.isEmpty() && !release.equals(waitingRelease)) {
+            groups.add(new ServingPods(
+                    others,
+                    spareInRelease(where),
+                    "release " + release + " may remove the other ready pods of " + app + " at any moment; wait until"
+                            + " it has ended"));
+        }
+        Map<String, String> labels = pod.getMetadata().getLabels();
+        for (PodFinder service : where.services()) {
+            if (service.finds(labels)) {
+                List<Pod> behind = readyOthers(where.namespacePods(), pod, service::finds);
+                groups.add(new ServingPods(
+                        behind,
+                        behind.size() - 1,
+                        service.named() + " has no other ready pod, so its requests would fail until the next one is"
+                                + " ready; run more pods first"));
+            }
+        }
+        where.budgets().over(pod).forEach(budget -> groups.add(ofBudget(where, pod, budget)));
+        return groups;
+    }
+
+    /**
+     * A release may have counted this pod and be scaling down to its minimum right now. It may also have counted pods
+     * that were isolated a moment ago and are not replaced yet.
+     */
+    private static int spareInRelease(PodSurroundings where) {
+        EvictablePods.Sides sides =
+                new EvictablePods.Sides(where.app(), Optional.empty(), List.of(), List.of(), Optional.empty());
+        int minimum = EvictablePods.of(sides, Integer.MAX_VALUE, "").floor();
+        long starting =
+                where.pods().stream().filter(each -> !PodState.ready(each)).count();
+        long missing = Math.max(0, where.wantedPods() - where.pods().size());
+        long isolated = where.isolated().stream().filter(each -> !each.isOver()).count();
+        return minimum - 2 - (int) Math.min(isolated, starting + missing);
+    }
+
+    /** The status of a budget lags behind the pods and is missing at first, so the pods are counted too. */
+    private static ServingPods ofBudget(PodSurroundings where, Pod pod, Budget budget) {
+        List<Pod> others = readyOthers(where.namespacePods(), pod, budget::covers);
+        Optional<Budget.Standing> status = budget.standing();
+        int needed = status.map(Budget.Standing::needed)
+                .orElseGet(() -> budget.terms().needed(Math.max(where.wantedPods(), others.size() + 1)));
+        int allowed = status.map(Budget.Standing::allowed).orElse(Integer.MAX_VALUE);
+        return new ServingPods(
+                others,
+                Math.min(others.size() - needed, allowed - 1),
+                "disruption budget " + budget.name() + " lets no ready pod of "
+                        + where.app().getMetadata().getName() + " go now");
+    }
+
+    private static List<Pod> readyOthers(List<Pod> pods, Pod pod, Predicate<Map<String, String>> selected) {
+        return pods.stream()
+                .filter(each -> PodState.ready(each)
+                        && selected.test(each.getMetadata().getLabels())
+                        && !each.getMetadata().getUid().equals(pod.getMetadata().getUid()))
+                .toList();
+    }
+
+    /** The pods that other isolations have claimed, if they are more than the group can spare. */
+    List<Pod> rivals() {
+        List<Pod> claimed = others.stream().filter(IsolationClaim::isOn).toList();
+        return claimed.size() > spare ? claimed : List.of();
+    }
+}

@@ -1,0 +1,350 @@
+package io.jenkins.plugins.greyrelease.step.pod;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
+import io.jenkins.plugins.greyrelease.disruption.IsolatedPod;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.release.Release;
+import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
+import io.jenkins.plugins.greyrelease.release.Rig;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
+import io.jenkins.plugins.greyrelease.release.state.AppDeeds;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.traffic.Track;
+import io.jenkins.plugins.greyrelease.release.traffic.VersionServices;
+import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
+import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedClusterPort;
+import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
+import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess.Moment;
+import io.jenkins.plugins.greyrelease.simulator.fault.Fault;
+import io.jenkins.plugins.greyrelease.simulator.fault.FaultyCluster;
+import io.jenkins.plugins.greyrelease.step.FakeHost;
+import io.jenkins.plugins.greyrelease.step.StepOutcome;
+import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
+import io.jenkins.plugins.greyrelease.step.TaskRunner;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Checks what {@code isolatePod} must never do. More seeds: {@code grey.isolationSeeds}, {@code grey.firstSeed}. */
+class IsolationPropertiesTest {
+    private static final String CLUSTER = "gd9";
+
+    @Test
+    void isolationsBesideEachOtherAndAReleaseLeaveTheAppServing() {
+        long first = Long.getLong("grey.firstSeed", 0);
+        int isolated = 0;
+        for (long seed = first; seed < first + Long.getLong("grey.isolationSeeds", 30); seed++) {
+            try {
+                isolated += new Sequence(seed).run();
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
+        }
+        assertThat(isolated).isPositive();
+    }
+
+    @Test
+    void ofTwoIsolationsOfTheLastTwoPodsExactlyOneSucceeds() {
+        World world = new World(1, 2);
+        List<World.Step> steps = world.pods("cart").stream()
+                .map(pod -> world.new Step(pod.getMetadata().getName()).start())
+                .toList();
+        world.rig.until(() -> steps.stream().allMatch(World.Step::isDone));
+        assertThat(steps)
+                .extracting(step -> step.outcome.join().status())
+                .containsExactlyInAnyOrder(Status.SUCCESS, Status.REFUSED);
+        assertThat(world.pods("cart")).noneMatch(IsolationClaim::isOn);
+        assertThat(world.violations).isEmpty();
+    }
+
+    @Test
+    void afterAKillAtAnyWriteTheResumedStepIsolatesOnePodAndRecordsItOnce() {
+        for (Moment moment : Moment.values()) {
+            for (int write = 1; write <= 3; write++) {
+                World world = new World(write, 3);
+                World.Step step = world.new Step("worst").start();
+                step.life.dieAt(Fault.WRITES, write, moment);
+                world.rig.until(() -> !step.life.alive());
+                world.rig.time.advance(Duration.ofSeconds(1));
+                world.rig.until(step.start()::isDone);
+
+                assertThat(step.outcome.join().status()).isEqualTo(Status.SUCCESS);
+                assertThat(world.isolated()).hasSize(1);
+                assertThat(AppDeeds.in(world.server.get(Kind.CONFIG_MAP, Rig.NS, "grey-release-cart")))
+                        .hasSize(1);
+            }
+        }
+    }
+
+    @Test
+    void theClaimOfAKilledIsolationBlocksNoOther() {
+        for (int killed = 0; killed < 2; killed++) {
+            World world = new World(1, 2);
+            List<Pod> pods = world.pods("cart");
+            World.Step dead = world.new Step(pods.get(killed).getMetadata().getName()).start();
+            dead.life.dieAt(Fault.WRITES, 1, Moment.AFTER);
+            world.rig.time.advance(Duration.ofSeconds(5));
+            assertThat(world.pods("cart")).anyMatch(IsolationClaim::isOn);
+            assertThat(world.isolate(pods.get(1 - killed)).status()).isEqualTo(Status.SUCCESS);
+        }
+    }
+
+    @Test
+    void theLastPodBehindAServiceOfOneVersionStays() {
+        World world = new World(1, 3);
+        world.rig.judge = batch -> new CompletableFuture<>();
+        world.rig.start(world.rig.specs("cart", Rig.pods(1), Rig.rest()).build());
+        world.rig.until(() -> !world.rig.checks.isEmpty());
+        Pod canary = world.pods("cart").stream()
+                .filter(pod -> pod.getSpec().getContainers().get(0).getImage().equals("cart:v2"))
+                .findFirst()
+                .orElseThrow();
+        Service own = world.server.get(Kind.SERVICE, Rig.NS, "cart");
+        String hash = Workloads.label(canary, TemplateHash.POD_TEMPLATE_HASH);
+        world.server.create(
+                Rig.OWNER, Kind.SERVICE, VersionServices.of(own, "cart-new", "other", Track.CANARY, hash, List.of()));
+        assertThat(world.isolate(canary).message()).contains("Service cart-new has no other ready pod");
+    }
+
+    @Test
+    void aPodOfANeighbourWithTheSameLabelsIsNeitherIsolatedNorCounted() {
+        World world = new World(1, 1);
+        world.addNeighbour();
+        assertThat(world.isolate(world.pods("twin").get(0)).message()).startsWith("the app has no pod twin-");
+        assertThat(world.isolate(world.pods("cart").get(0)).message()).contains("no other pod of cart is ready");
+    }
+
+    /** A cluster that checks the invariants at each change of a pod. */
+    private static final class World {
+        final Rig rig;
+        final ApiServer server;
+        final List<String> violations = new ArrayList<>();
+        /** The ready pods that the app's disruption budget demands. */
+        int minAvailable;
+
+        private int runs;
+
+        World(long seed, int replicas) {
+            rig = new Rig(seed, CLUSTER).app("cart", replicas);
+            rig.time.advance(Duration.ofMinutes(2));
+            server = rig.servers.get(CLUSTER);
+            server.observe(change -> {
+                if (change.before() instanceof Pod before) {
+                    check(before, (Pod) change.after(), change.who());
+                }
+            });
+        }
+
+        private void check(Pod before, Pod after, String who) {
+            String name = before.getMetadata().getName();
+            if (who.equals(SimulatedClusterPort.WHO) && !name.startsWith("cart-")) {
+                violations.add("wrote to " + name);
+            }
+            if (isIsolated(before) && (after == null || !PodState.active(after))) {
+                violations.add(who + " ended the isolated pod " + name);
+            }
+            long serving = pods("cart").stream().filter(PodState::ready).count();
+            boolean leaves = after == null || isIsolated(after) || !PodState.active(after);
+            if (leaves && !isIsolated(before) && PodState.active(before) && PodState.ready(before)) {
+                int needed = after != null && isIsolated(after) ? Math.max(1, minAvailable) : 1;
+                if (serving < needed) {
+                    violations.add(who + " took " + name + " and left " + serving + " of " + needed + " ready pods");
+                }
+            }
+        }
+
+        private static boolean isIsolated(Pod pod) {
+            return IsolatedPod.read(CLUSTER, pod).isPresent();
+        }
+
+        List<Pod> pods(String deployment) {
+            return server.list(Kind.POD, Rig.NS, Selector.of(Map.of("app", "cart"))).stream()
+                    .filter(pod ->
+                            PodState.active(pod) && pod.getMetadata().getName().startsWith(deployment + "-"))
+                    .toList();
+        }
+
+        List<String> isolated() {
+            return server.list(Kind.POD, Rig.NS, IsolatedPod.ALL).stream()
+                    .map(pod -> pod.getMetadata().getName())
+                    .toList();
+        }
+
+        void addNeighbour() {
+            Deployment twin = Rig.deployment("cart", 2, "twin:v1");
+            twin.getMetadata().setName("twin");
+            twin.getSpec().getSelector().getMatchLabels().put("twin", "yes");
+            twin.getSpec().getTemplate().getMetadata().getLabels().put("twin", "yes");
+            server.create(Rig.OWNER, Kind.DEPLOYMENT, twin);
+            rig.time.advance(Duration.ofMinutes(2));
+        }
+
+        void addBudget(int pods) {
+            minAvailable = pods;
+            server.create(
+                    Rig.OWNER,
+                    Kind.PDB,
+                    new PodDisruptionBudgetBuilder()
+                            .withNewMetadata()
+                            .withName("cart")
+                            .withNamespace(Rig.NS)
+                            .endMetadata()
+                            .withNewSpec()
+                            .withNewMinAvailable(pods)
+                            .withSelector(Selector.of(Map.of("app", "cart")))
+                            .endSpec()
+                            .build());
+        }
+
+        StepOutcome isolate(Pod pod) {
+            Step step = new Step(pod.getMetadata().getName()).start();
+            rig.until(step::isDone);
+            return step.outcome.join();
+        }
+
+        /** One call of the step, which keeps its notes when its process is restarted. */
+        final class Step {
+            final String pod;
+            final String by = "run " + ++runs;
+            final FaultyCluster port = rig.port(CLUSTER);
+            ControllerProcess life;
+            CompletableFuture<StepOutcome> outcome;
+            private Map<String, String> notes = Map.of();
+
+            Step(String pod) {
+                this.pod = pod;
+            }
+
+            Step start() {
+                life = new ControllerProcess();
+                FleetMember member =
+                        new FleetMember(rig.clusters.get(CLUSTER).member().spec(), life.cluster(port));
+                FakeHost host = new FakeHost(new Fleet(List.of(member)), life.scheduler(rig.time)) {
+                    @Override
+                    public String by() {
+                        return by;
+                    }
+                };
+                host.notes.putAll(notes);
+                notes = host.notes;
+                Map<String, Object> given = Map.of("app", "cart", "namespace", Rig.NS, "pod", pod);
+                outcome = new TaskRunner(IsolatePodArgs.from(given), host, TaskRunner.Rules.NONE).start();
+                return this;
+            }
+
+            boolean isDone() {
+                return outcome.isDone();
+            }
+
+            List<String> isolatedPods() {
+                return server.list(Kind.POD, Rig.NS, IsolatedPod.ALL).stream()
+                        .flatMap(each -> IsolatedPod.read(CLUSTER, each).stream())
+                        .filter(each -> each.by().equals(by))
+                        .map(IsolatedPod::name)
+                        .toList();
+            }
+        }
+    }
+
+    private static final class Sequence {
+        private final SplittableRandom random;
+        private final World world;
+        private final List<World.Step> steps = new ArrayList<>();
+        private final int replicas;
+
+        Sequence(long seed) {
+            random = new SplittableRandom(seed);
+            replicas = 1 + random.nextInt(4);
+            world = new World(seed, replicas);
+        }
+
+        /** Returns the number of isolated pods. */
+        int run() {
+            Optional<Release> release = Optional.empty();
+            boolean passes = random.nextBoolean();
+            if (random.nextInt(3) > 0) {
+                world.rig.judge = batch -> CompletableFuture.completedFuture(
+                        passes ? new Verdict.Passed() : new Verdict.Rejected("the check failed"));
+                release = Optional.of(world.rig.start(
+                        world.rig.specs("cart", Rig.pods(1), Rig.rest()).build()));
+            }
+            if (release.isEmpty() && random.nextBoolean()) {
+                world.addNeighbour();
+            } else if (random.nextBoolean()) {
+                world.addBudget(1 + random.nextInt(replicas));
+            }
+            for (int round = 0; round < 4; round++) {
+                advanceToSomeEvent();
+                for (int i = random.nextInt(3); i >= 0; i--) {
+                    startStep();
+                    world.rig.time.advance(Duration.ofMillis(random.nextInt(30)));
+                }
+            }
+            world.rig.time.advance(Duration.ofMinutes(2));
+            steps.stream()
+                    .filter(step -> !step.life.alive() && random.nextBoolean())
+                    .forEach(World.Step::start);
+            release.ifPresent(world.rig::end);
+            world.rig.time.advance(Duration.ofMinutes(5));
+            verify(release.isPresent() && passes ? "cart:v2" : "cart:v1");
+            return world.isolated().size();
+        }
+
+        /** Stops right after a write of the release, where races are, or after a while if there is none. */
+        private void advanceToSomeEvent() {
+            int events = world.rig.log.size() + 1 + random.nextInt(6);
+            world.rig.time.runUntil(
+                    () -> world.rig.log.size() >= events,
+                    world.rig.time.elapsed().plusSeconds(1 + random.nextInt(40)));
+        }
+
+        private void startStep() {
+            List<Pod> pods = world.server.list(Kind.POD, Rig.NS, null);
+            String pod = pods.get(random.nextInt(pods.size())).getMetadata().getName();
+            World.Step step = world.new Step(random.nextInt(4) == 0 ? "worst" : pod).start();
+            steps.add(step);
+            switch (random.nextInt(5)) {
+                case 0 -> step.life.dieAt(Fault.WRITES, 1 + random.nextInt(3), Moment.values()[random.nextInt(2)]);
+                case 1 ->
+                    step.port.begin(Fault.always(Fault.WRITES, Fault.slow(Duration.ofMillis(random.nextInt(8000)))));
+                default -> {}
+            }
+        }
+
+        private void verify(String image) {
+            assertThat(world.violations).isEmpty();
+            assertThat(world.pods("cart")).hasSize(replicas).allSatisfy(pod -> {
+                assertThat(pod).matches(PodState::ready);
+                assertThat(pod.getSpec().getContainers().get(0).getImage()).isEqualTo(image);
+            });
+            for (World.Step step : steps) {
+                assertThat(step.isolatedPods()).hasSizeLessThan(2);
+                if (step.life.alive()) {
+                    StepOutcome outcome = step.outcome.getNow(null);
+                    assertThat(outcome).as("the step has ended").isNotNull();
+                    if (outcome.status() == Status.SUCCESS) {
+                        assertThat(world.isolated())
+                                .contains((String) outcome.result().get("pod"));
+                    } else {
+                        assertThat(outcome.status()).as(outcome.message()).isEqualTo(Status.REFUSED);
+                        assertThat(step.isolatedPods()).isEmpty();
+                    }
+                }
+            }
+        }
+    }
+}
