@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -116,7 +117,10 @@ record DrainReview(List<String> problems, List<String> notes) {
             }
             return;
         }
-        if (!terms.force() && DrainedPods.controller(pod).isEmpty()) {
+        Optional<String> isolated = terms.keepsIsolated(pod);
+        if (isolated.isPresent()) {
+            problems.add(named, isolated.get());
+        } else if (!terms.force() && DrainedPods.controller(pod).isEmpty()) {
             problems.add(
                     named,
                     "belongs to no controller, so nobody would create it again; delete it, move it by hand, or give"

@@ -8,22 +8,29 @@ import io.jenkins.plugins.greyrelease.release.snapshot.DrainReservation;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The drain of the nodes of one round, which are cordoned. Everything on the maintenance's own executor. */
 final class DrainRound {
     private final List<String> nodes;
+    private final EvictionTerms terms;
     private final DrainContext setting;
+    /** The UIDs of the isolated pods that the log has named. */
+    private final Set<String> reported = new HashSet<>();
+
     private final Duration begun;
     private final HeldPods held;
     private final Map<String, AppDrain> apps = new TreeMap<>();
     /** Available pods of each app when it was first touched: as many shall be there at the end. */
     private final Map<String, Integer> before = new TreeMap<>();
 
-    DrainRound(List<String> nodes, DrainContext setting) {
+    DrainRound(List<String> nodes, EvictionTerms terms, DrainContext setting) {
+        this.terms = terms;
         this.nodes = nodes;
         this.setting = setting;
         this.begun = setting.elapsed();
@@ -61,7 +68,14 @@ final class DrainRound {
     void look(DrainSnapshot objects) {
         Map<String, List<Pod>> waiting = new TreeMap<>();
         for (Pod pod : left(objects)) {
-            waiting.computeIfAbsent(objects.app(pod), app -> new ArrayList<>()).add(pod);
+            // The pod may have been isolated after the maintenance started.
+            Optional<String> isolated = terms.keepsIsolated(pod);
+            if (isolated.isEmpty()) {
+                waiting.computeIfAbsent(objects.app(pod), app -> new ArrayList<>())
+                        .add(pod);
+            } else if (reported.add(pod.getMetadata().getUid())) {
+                setting.log("pod " + DrainedPods.name(pod) + " on " + DrainedPods.node(pod) + " " + isolated.get());
+            }
         }
         for (String app : waiting.keySet()) {
             before.computeIfAbsent(app, objects::available);
@@ -142,7 +156,9 @@ final class DrainRound {
             List<String> finalizers = pod.getMetadata().getFinalizers();
             if (!DrainedPods.leaving(pod)) {
                 AppDrain app = apps.get(objects.app(pod));
-                String why = app == null ? "" : app.standing();
+                String why = terms.keepsIsolated(pod)
+                        .map(problem -> "it " + problem)
+                        .orElse(app == null ? "" : app.standing());
                 hanging.add(named + " is still there" + (why.isEmpty() ? "" : ": " + why));
             } else if (finalizers != null && !finalizers.isEmpty()) {
                 hanging.add(named + " is kept by finalizers " + finalizers);

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.disruption;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,6 +28,13 @@ public record EvictionTerms(
     /** The same pods and those with data in emptyDir volumes. */
     public EvictionTerms droppingData() {
         return new EvictionTerms(true, force, gracePeriod, selector, agent);
+    }
+
+    /** Explains why an isolated pod must stay; empty if the pod is not isolated, or may be evicted anyway. */
+    Optional<String> keepsIsolated(Pod pod) {
+        return force || DrainedPods.leaving(pod) || DrainedPods.controller(pod).isPresent()
+                ? Optional.empty()
+                : IsolatedPod.read("", pod).map(IsolatedPod::drainProblem);
     }
 
     /** The same for a step that runs on this agent. */

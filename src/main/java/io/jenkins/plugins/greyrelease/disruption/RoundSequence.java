@@ -163,7 +163,7 @@ final class RoundSequence {
     }
 
     private void cordoned(List<String> nodes, DrainSnapshot objects) {
-        round = new DrainRound(nodes, setting);
+        round = new DrainRound(nodes, spec.pods(), setting);
         doing = "drains " + String.join(", ", nodes);
         round.takeUpClaims(objects);
         setting.lookAfter(Duration.ZERO);
