@@ -1,5 +1,9 @@
 package io.jenkins.plugins.greyrelease.release.version;
 
+import io.jenkins.plugins.greyrelease.release.state.RecordedEvent;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
 import io.jenkins.plugins.greyrelease.release.state.RecordLines;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.version.RevisionHistory.Revision;
@@ -13,42 +17,39 @@ import java.util.Optional;
 
 /** The versions that were rolled back, from the records of an app's clusters. Pure. */
 public final class RecordedRollbacks {
-    private final Map<String, List<RolledBackVersion>> byCluster = new HashMap<>();
+    private final Map<String, List<RolledBackVersion>> byCluster = new TreeMap<>();
     private final List<RolledBackVersion> standing = new ArrayList<>();
-    private String lastRelease = "";
+    private final ReleaseOrder order;
 
     /** @param events the lines of each cluster's record, see {@code ReleaseRecord.EVENTS} */
     public RecordedRollbacks(Map<String, String> events) {
         events.forEach((cluster, lines) -> byCluster.put(cluster, RolledBackVersion.read(lines)));
-        events.values().stream()
-                .flatMap(lines -> RecordLines.newest(lines).stream())
-                .max(Comparator.comparing(RecordLines.Line::at))
-                .ifPresent(line -> lastRelease = line.release());
-        Map<String, List<RolledBackVersion>> releases = new LinkedHashMap<>();
-        byCluster.values().stream()
-                .flatMap(List::stream)
-                .sorted(Comparator.comparing(RolledBackVersion::at))
-                .forEach(each -> releases.computeIfAbsent(each.release(), id -> new ArrayList<>())
-                        .add(each));
-        releases.values().forEach(this::apply);
+        order = new ReleaseOrder(events.values().stream().map(RecordedEvent::all).toList());
+        order.oldestFirst().forEach(release -> apply(lines(release).toList()));
+    }
+
+    private Stream<RolledBackVersion> lines(String release) {
+        return byCluster.values().stream().flatMap(List::stream).filter(each -> each.release().equals(release));
     }
 
     /** Somebody who rolls back to a version that was itself rolled back wants it again: it then counts as good. */
     private void apply(List<RolledBackVersion> release) {
         boolean again = standing.removeIf(before -> release.stream()
                 .anyMatch(each ->
-                        each.asked() && !before.isOfSettings() && before.from().equals(each.to())));
+                        each.asked() && order.precedes(before.release(), each.release()) && !before.isOfSettings() && before.from().equals(each.to())));
         if (!again) {
             standing.addAll(release);
         }
     }
 
-    /** The last release in these clusters, if it rolled a version back. */
-    Optional<RolledBackVersion> last() {
-        return byCluster.values().stream()
-                .flatMap(List::stream)
-                .filter(each -> each.release().equals(lastRelease))
-                .findFirst();
+    /** The rollbacks that no other release is known to follow. */
+    List<RolledBackVersion> newest() {
+        return order.newest().stream().flatMap(release -> lines(release).limit(1)).toList();
+    }
+
+    /** The number of releases that no other release is known to follow; more than one if they share no cluster. */
+    int newestReleases() {
+        return order.newest().size();
     }
 
     /** What this release rolled back in this cluster. */
@@ -58,12 +59,29 @@ public final class RecordedRollbacks {
                 .findFirst();
     }
 
-    /** Whether this revision was rolled back and not released again since. */
-    boolean isTakenBack(Revision revision, ImageKeys same) {
+    /** Whether a revision of this cluster was rolled back and not released again since. */
+    boolean isTakenBack(RevisionHistory past, Revision revision, ImageKeys same) {
         return standing.stream()
-                .filter(each -> !revision.made().isAfter(each.at()))
-                .anyMatch(each -> each.isOfSettings()
+                .filter(each -> each.isOfSettings()
                         ? each.template().equals(TemplateHash.of(revision.template()))
-                        : same.has(revision.template(), each.from()));
+                        : same.has(revision.template(), each.from()))
+                .anyMatch(each -> !ranAfter(each, past, revision, same));
+    }
+
+    /**
+     * The name of a ReplicaSet identifies the release that created it. One that another client created came after the
+     * rollback if it is newer than the revision that the rollback left running.
+     */
+    private boolean ranAfter(RolledBackVersion rollback, RevisionHistory past, Revision revision, ImageKeys same) {
+        if (revision.released()) {
+            return order.precedes(rollback.release(), revision.release());
+        }
+        return of(past.cluster(), rollback.release())
+                .filter(line -> !line.to().isEmpty())
+                .flatMap(line -> past.all()
+                        .filter(each -> same.has(each.template(), line.to()))
+                        .findFirst())
+                .filter(restored -> !restored.equals(past.now()) && revision.number() > restored.number())
+                .isPresent();
     }
 }

@@ -27,10 +27,14 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
      * One ReplicaSet.
      *
      * @param number of the revision; 0: not known
-     * @param made when the ReplicaSet was created
-     * @param released whether a release made it; otherwise the Deployment's own controller did
+     * @param release id of the release that created it; empty if the Deployment's own controller did
      */
-    public record Revision(long number, PodTemplateSpec template, Instant made, boolean released) {
+    public record Revision(long number, PodTemplateSpec template, String release) {
+
+        boolean released() {
+            return !release.isEmpty();
+        }
+
         /** Whether both differ at most by labels and annotations, such as that of {@code kubectl rollout restart}. */
         boolean hasPodsOf(PodTemplateSpec other) {
             return TemplateHash.same(bare(template), bare(other));
@@ -58,22 +62,21 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
                 all.stream()
                         .filter(each -> TemplateHash.same(each.template(), template))
                         .findFirst()
-                        .map(set -> new Revision(set.number(), template, set.made(), set.released()))
-                        .orElse(new Revision(0, template, Instant.EPOCH, false)),
+                        .map(set -> new Revision(set.number(), template, set.release()))
+                        .orElse(new Revision(0, template, "")),
                 all.stream()
                         .filter(each -> !TemplateHash.same(each.template(), template))
                         .toList());
     }
 
     private static Revision revision(String app, ReplicaSet set) {
-        String made = set.getMetadata().getCreationTimestamp();
+        // <app>-<release>-<hash>; the deployment controller names its own <app>-<hash>
         String name = set.getMetadata().getName();
+        int end = name.startsWith(app + "-") ? name.indexOf('-', app.length() + 1) : -1;
         return new Revision(
                 Workloads.revision(set),
                 TemplateHash.withoutHash(set.getSpec().getTemplate()),
-                made == null ? Instant.EPOCH : Instant.parse(made),
-                // <app>-<release>-<hash>; the deployment controller names its own <app>-<hash>
-                name.startsWith(app + "-") && name.indexOf('-', app.length() + 1) > 0);
+                end < 0 ? "" : name.substring(app.length() + 1, end));
     }
 
     /** What runs, then what ran. */

@@ -56,10 +56,32 @@ public final class RollbackTargetChoice {
     }
 
     private Choice before() {
-        Optional<RolledBackVersion> last = records.last().filter(this::isAsItWas);
-        if (last.isPresent()) {
-            return new Choice.Go(stays(), nothing(last.get()));
+        List<RolledBackVersion> last = records.newest().stream().filter(this::isAsItWas).toList();
+        if (last.isEmpty()) {
+            return oneVersionBack();
         }
+        if (last.size() == records.newestReleases()) {
+            return new Choice.Go(stays(), nothing(last.get(0)));
+        }
+        // Another release ran in other clusters, and nothing shows which of the two came last.
+        Choice choice = oneVersionBack();
+        return last.stream()
+                .filter(each -> choice instanceof Choice.Go go && changesClustersOf(each, go.version()))
+                .findFirst()
+                .<Choice>map(each -> new Choice.Refused("release " + each.release()
+                        + " rolled back by itself, and another release ran in other clusters before or after it."
+                        + " Select the clusters with 'clusters', or name the version"
+                        + advice(fleet.stream().flatMap(past -> previous(past).stream()).toList())))
+                .orElse(choice);
+    }
+
+    private boolean changesClustersOf(RolledBackVersion rollback, RollbackTarget version) {
+        return fleet.stream()
+                .filter(past -> records.of(past.cluster(), rollback.release()).isPresent())
+                .anyMatch(past -> past.template(version).filter(past.now()::hasPodsOf).isEmpty());
+    }
+
+    private Choice oneVersionBack() {
         boolean mixed =
                 fleet.stream().map(past -> editions.key(past.now())).distinct().count() > 1;
         Map<RevisionHistory, Revision> settings = mixed ? Map.of() : settings();
@@ -76,7 +98,7 @@ public final class RollbackTargetChoice {
         return !last.asked()
                 && fleet.stream().allMatch(past -> records.of(past.cluster(), last.release())
                         .map(line -> line.to().isEmpty()
-                                ? !past.now().made().isAfter(line.at())
+                                ? !editions.same().has(past.now().template(), line.from())
                                 : editions.same().has(past.now().template(), line.to()))
                         .orElse(true));
     }
@@ -119,7 +141,7 @@ public final class RollbackTargetChoice {
                 }
                 if (each.hasPodsOf(past.now().template())) {
                     released |= each.released();
-                } else if (released && !records.isTakenBack(each, editions.same())) {
+                } else if (released && !records.isTakenBack(past, each, editions.same())) {
                     found.put(past, each);
                     break;
                 }
@@ -131,7 +153,7 @@ public final class RollbackTargetChoice {
     private Optional<Revision> previous(RevisionHistory past) {
         return past.before().stream()
                 .filter(each -> !editions.key(each).equals(editions.key(past.now())))
-                .filter(each -> !records.isTakenBack(each, editions.same()))
+                .filter(each -> !records.isTakenBack(past, each, editions.same()))
                 .findFirst();
     }
 

@@ -22,7 +22,6 @@ import java.util.regex.Pattern;
 /**
  * A version that was rolled back in one cluster, from the last line of the release in the record.
  *
- * @param at when
  * @param release the release that ended
  * @param asked whether a person asked for the rollback; otherwise the release had brought the version and rolled back
  *     by itself
@@ -31,7 +30,7 @@ import java.util.regex.Pattern;
  * @param to images of the version that the cluster has had since; none: the record does not say
  */
 public record RolledBackVersion(
-        Instant at, String release, boolean asked, List<String> from, String template, List<String> to) {
+        String release, boolean asked, List<String> from, String template, List<String> to) {
     /** Its key in the line. */
     public static final String KEY = "takenBack";
 
@@ -81,7 +80,7 @@ public record RolledBackVersion(
                     try {
                         JsonNode line = JSON.readTree(text);
                         read(line, brought).ifPresent(found::add);
-                    } catch (JsonProcessingException | DateTimeException e) {
+                    } catch (JsonProcessingException e) {
                         // somebody edited the record: as if it said nothing
                     }
                 });
@@ -99,7 +98,6 @@ public record RolledBackVersion(
         JsonNode node = line.path(KEY);
         if (node.isObject()) {
             return Optional.of(new RolledBackVersion(
-                    at(line),
                     release,
                     node.path("asked").asBoolean(),
                     texts(node.path("images")),
@@ -108,12 +106,8 @@ public record RolledBackVersion(
         }
         return text.startsWith("release " + release + ": " + Outcome.ROLLED_BACK) && brought.containsKey(release)
                 ? Optional.of(
-                        new RolledBackVersion(at(line), release, false, List.of(brought.get(release)), "", List.of()))
+                        new RolledBackVersion(release, false, List.of(brought.get(release)), "", List.of()))
                 : Optional.empty();
-    }
-
-    private static Instant at(JsonNode line) {
-        return Instant.parse(line.path("at").asText());
     }
 
     private static List<String> texts(JsonNode array) {

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 
 /** Which version "back" is, from what clusters have run. */
 class RollbackTargetChoiceTest {
-    private static final Instant DAY = Instant.parse("2026-03-02T10:00:00Z");
     private static final String D1 = "@sha256:" + "1".repeat(64);
 
     /** @param tags those of the revisions, the one that runs first */
@@ -29,7 +28,7 @@ class RollbackTargetChoiceTest {
     }
 
     private static Revision revision(long number, PodTemplateSpec template) {
-        return new Revision(number, template, DAY, true);
+        return new Revision(number, template, "r" + number);
     }
 
     private static PodTemplateSpec template(String... images) {
@@ -81,6 +80,56 @@ class RollbackTargetChoiceTest {
                 + to + "\"],\"asked\":" + asked + "}}\n";
     }
 
+    private static String ended(String at, String release) {
+        return "{\"at\":\"" + at + "\",\"release\":\"" + release + "\",\"kind\":\"ENDED\",\"text\":\"\"}\n";
+    }
+
+    @Test
+    void theOrderOfLinesCountsAndNotTheirTimes() {
+        String failed = line("2026-03-02T12:00:00Z", "r3", "3", "2", false);
+        String earlierClock = ended("2026-03-01T00:00:00Z", "r4");
+        assertThat(tag(choose("", Map.of("a", failed + earlierClock, "b", failed), past("a", "2", "1"), past("b", "2", "1"))))
+                .isEqualTo("1");
+
+        String laterClock = ended("2030-01-01T00:00:00Z", "r2");
+        assertThat(tag(choose("", Map.of("a", laterClock + failed, "b", laterClock), past("a", "2", "1"), past("b", "2", "1"))))
+                .isEqualTo("2");
+    }
+
+    @Test
+    void aVersionThatWasRestoredOnPurposeCountsAgainWhateverTheClocksSay() {
+        String record = line("2026-03-02T12:00:00Z", "r5", "3", "2", true)
+                + line("2026-03-02T09:00:00Z", "r6", "2", "3", true)
+                + ended("2026-03-02T06:00:00Z", "r7");
+
+        assertThat(tag(choose("", Map.of("a", record), past("a", "4", "3", "2")))).isEqualTo("3");
+    }
+
+    @Test
+    void aRolledBackVersionCountsAgainOnlyIfKubectlAppliedItAfterTheRollback() {
+        Map<String, String> record = Map.of("a", line("2026-03-02T12:00:00Z", "r3", "3", "2", true));
+        Revision now = revision(9, template("reg.example/shop/cart:4"));
+        Revision restored = revision(5, template("reg.example/shop/cart:2"));
+        PodTemplateSpec bad = template("reg.example/shop/cart:3");
+
+        assertThat(tag(choose("", record, new RevisionHistory("a", now, List.of(new Revision(6, bad, ""), restored)))))
+                .isEqualTo("3");
+        Revision first = revision(1, template("reg.example/shop/cart:1"));
+        assertThat(tag(choose("", record, new RevisionHistory("a", restored, List.of(new Revision(4, bad, ""), first)))))
+                .isEqualTo("1");
+    }
+
+    @Test
+    void releasesWithoutACommonClusterNeverTakeAClusterBackTwice() {
+        Map<String, String> records = Map.of(
+                "a", ended("2026-03-02T13:00:00Z", "r3"), "b", line("2026-03-02T12:00:00Z", "r4", "3", "2", false));
+
+        assertThat(tag(choose("", records, past("a", "4", "2", "1"), past("b", "2", "1")))).isEqualTo("2");
+        assertThat(choose("", records, past("a", "2", "1"), past("b", "2", "1")))
+                .isInstanceOfSatisfying(Choice.Refused.class, refused -> assertThat(refused.problem())
+                        .contains("release r4 rolled back by itself", "to: 'reg.example/shop/cart:1'"));
+    }
+
     @Test
     void itIsWhatRanBeforeInAllClusters() {
         assertThat(before(past("a", "3", "2", "1"), past("b", "3", "2"))).isEqualTo("2");
@@ -116,10 +165,10 @@ class RollbackTargetChoiceTest {
         String record = line("2026-03-02T12:00:00Z", "r3", "3", "2", true);
         RevisionHistory past = past("a", "2", "3", "1");
         assertThat(tag(choose("", Map.of("a", record), past))).isEqualTo("1");
-        Revision again = new Revision(2, past.before().get(0).template(), DAY.plusSeconds(86_400), true);
+        Revision again = new Revision(2, past.before().get(0).template(), "r4");
         RevisionHistory later = new RevisionHistory(
                 "a", past.now(), List.of(again, past.before().get(1)));
-        assertThat(tag(choose("", Map.of("a", record), later))).isEqualTo("3");
+        assertThat(tag(choose("", Map.of("a", record + ended("2026-03-02T08:00:00Z", "r4")), later))).isEqualTo("3");
     }
 
     @Test
