@@ -4,11 +4,20 @@ import hudson.model.Action;
 import hudson.model.Actionable;
 import java.io.IOException;
 import java.util.List;
+import org.jenkinsci.plugins.workflow.actions.ErrorAction;
 
 public abstract class FlowNode extends Actionable {
     FlowNode() {}
 
     public String getId() {
+        throw new UnsupportedOperationException();
+    }
+
+    public final ErrorAction getError() {
+        throw new UnsupportedOperationException();
+    }
+
+    public List<FlowNode> getParents() {
         throw new UnsupportedOperationException();
     }
 

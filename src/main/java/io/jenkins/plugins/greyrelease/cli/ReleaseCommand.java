@@ -74,6 +74,10 @@ abstract class ReleaseCommand implements Callable<Integer> {
         return clusters.chooses();
     }
 
+    FleetOptions clusters() {
+        return clusters;
+    }
+
     List<String> without() {
         return without;
     }

@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.cli.option.CheckOptions;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.remote.ReleasesUnderWay;
+import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -114,8 +115,20 @@ final class ReleaseCommandSet {
             mixinStandardHelpOptions = true,
             description = "Rolls the release under way back in every cluster that it has changed.")
     static final class Rollback extends Unchecked {
+        @Option(
+                names = "--release",
+                paramLabel = "ID",
+                description = "Undoes this release, finished or not, in the clusters where it is still in place."
+                        + " 'grey history' lists the ids.")
+        private String release;
+
         Rollback() {
             super(Release.Command.ROLL_BACK_NOW);
+        }
+
+        @Override
+        public Integer call() throws IOException {
+            return release == null ? super.call() : new UndoCommand(this, release).run();
         }
     }
 

@@ -36,6 +36,7 @@ final class CpsThread implements BodyRun {
     private Interruption pending;
     private AssumptionTally tally = AssumptionTally.NONE;
     private boolean over;
+    private boolean stepFailed;
 
     /**
      * @param parent the step whose block this runs; none for the script itself
@@ -92,6 +93,7 @@ final class CpsThread implements BodyRun {
     /** Goes on after a step, in an event of its own. */
     void resume(Outcome outcome) {
         step = null;
+        stepFailed |= outcome.isFailure();
         engine.scheduler().execute(() -> slice(outcome));
     }
 
@@ -130,6 +132,12 @@ final class CpsThread implements BodyRun {
     /** The worst that steps have said of the innermost stage around this. */
     BuildResult stageWarning() {
         return parent.flatMap(StepRun::stage).map(StepRun::warning).orElse(BuildResult.SUCCESS);
+    }
+
+    /** Whether a step has failed in this block or an enclosing one, even if the script has caught the exception. */
+    boolean hasFailedStep() {
+        return stepFailed
+                || parent.filter(outer -> outer.thread().hasFailedStep()).isPresent();
     }
 
     void count(Evidence evidence) {

@@ -37,6 +37,7 @@ public final class Pipeline {
         if (steps.assumes()) {
             compiler.assumeJenkins();
         }
+        compiler.addCheck(engine.releaseCalls().collector(compiler.places()::shown));
         compiler.addCheck(new SourceCheck(engine.steps(), PipelineScript.class, new ScriptSurroundings(engine)));
         Class<? extends Script> script = compiler.compile(text, name);
         engine.libraries().loadUsed();

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.pipeline;
 import groovy.lang.Closure;
 import groovy.lang.MissingPropertyException;
 import groovy.lang.Script;
+import io.jenkins.plugins.greyrelease.pipeline.check.ReleaseCalls;
 import io.jenkins.plugins.greyrelease.pipeline.groovy.PipelineCompiler;
 import io.jenkins.plugins.greyrelease.pipeline.groovy.SourcePlaces;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Assumption;
@@ -48,6 +49,7 @@ final class PipelineEngine implements PipelineRun {
     private final AssumedAnswers assumedAnswers;
     private final Set<String> assumedUnset = new TreeSet<>();
     private final InstantGuard guard = new InstantGuard();
+    private final ReleaseCalls releaseCalls = new ReleaseCalls();
     private int ids;
 
     PipelineEngine(String name, StepRegistry steps, PipelineOptions options, PipelineCompiler compiler) {
@@ -198,6 +200,10 @@ final class PipelineEngine implements PipelineRun {
 
     StepBody body(Closure<?> closure) {
         return new CodeBody(closure::call, top());
+    }
+
+    ReleaseCalls releaseCalls() {
+        return releaseCalls;
     }
 
     InstantGuard guard() {

@@ -147,6 +147,17 @@ final class StepRun implements StepContext {
     }
 
     @Override
+    public boolean isFailing() {
+        return build().result().filter(result -> result != BuildResult.SUCCESS).isPresent() || thread.hasFailedStep();
+    }
+
+    @Override
+    public boolean mayRelease(String namespace, String app) {
+        return engine.releaseCalls()
+                .mayRelease(namespace, app, engine.libraries().names());
+    }
+
+    @Override
     public Scheduler scheduler() {
         return engine.scheduler();
     }

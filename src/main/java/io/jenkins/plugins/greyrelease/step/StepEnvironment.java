@@ -99,6 +99,11 @@ public interface StepEnvironment {
         return false;
     }
 
+    /** What the step's run has released of an app. May read files. */
+    default RunReleases runReleases(String namespace, String app) {
+        return RunReleases.NONE;
+    }
+
     /** Starts a release, or attaches to the one that is under way. */
     Release release(ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy);
 

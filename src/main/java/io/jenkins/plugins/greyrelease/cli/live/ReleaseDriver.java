@@ -89,10 +89,19 @@ public final class ReleaseDriver {
      * @param checked whether something follows each batch
      */
     public int drive(Wanted wanted, boolean checked) {
-        ReleaseRun run = new ReleaseRun(host, wanted.spec(), checked, wanted.ifBusy()).asPlanned(planned);
+        return drive(
+                new ReleaseRun(host, wanted.spec(), checked, wanted.ifBusy()).asPlanned(planned), wanted.outcome());
+    }
+
+    /**
+     * Drives a release that has been prepared with this driver's host.
+     *
+     * @param wanted the outcome that counts as a success
+     */
+    public int drive(ReleaseRun run, String wanted) {
         CompletableFuture<StepOutcome> outcome = run.start();
         try {
-            return told(LiveSession.await(outcome), wanted.outcome());
+            return told(LiveSession.await(outcome), wanted);
         } catch (InterruptedException e) {
             return letGo(run.release());
         }

@@ -126,6 +126,10 @@ final class FileHost extends StepHost {
 
     @Override
     protected void ended(StepOutcome outcome) {
+        // A rollback that had nothing to undo has changed nothing.
+        if (spec == null && step() == StepCatalog.ROLLBACK) {
+            return;
+        }
         around.begun().ended(Optional.ofNullable(spec), outcome.status());
     }
 

@@ -1,7 +1,9 @@
 package io.jenkins.plugins.greyrelease.jenkins.freestyle;
 
 import hudson.FilePath;
+import hudson.model.AbstractBuild;
 import hudson.model.Computer;
+import hudson.model.Result;
 import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
 import io.jenkins.plugins.greyrelease.jenkins.release.RunCallbacks;
@@ -21,12 +23,13 @@ import java.util.concurrent.CompletableFuture;
 final class BuildAttendant implements RunCallbacks {
     private final PrintStream log;
     private final FilePath workspace;
+    private final Result result;
     private final CompletableFuture<StepOutcome> end = new CompletableFuture<>();
 
-    /** @param workspace null if the build has none */
-    BuildAttendant(PrintStream log, FilePath workspace) {
+    BuildAttendant(PrintStream log, AbstractBuild<?, ?> build) {
         this.log = log;
-        this.workspace = workspace;
+        this.workspace = build.getWorkspace();
+        this.result = build.getResult();
     }
 
     /** When and how the release ends; never fails. */
@@ -37,6 +40,11 @@ final class BuildAttendant implements RunCallbacks {
     @Override
     public void log(String line) {
         log.println(Printable.entry(line));
+    }
+
+    @Override
+    public boolean isFailing() {
+        return result != null && result != Result.SUCCESS;
     }
 
     @Override

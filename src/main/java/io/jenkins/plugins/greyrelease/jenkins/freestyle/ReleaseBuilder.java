@@ -30,7 +30,7 @@ public abstract class ReleaseBuilder extends StepBuilder {
     /** Begins a release and waits, on the build's executor, until it has ended. */
     static boolean release(AbstractBuild<?, ?> build, BuildListener listener, StepSpec spec, Map<String, Object> given)
             throws InterruptedException, IOException {
-        BuildAttendant callbacks = new BuildAttendant(listener.getLogger(), build.getWorkspace());
+        BuildAttendant callbacks = new BuildAttendant(listener.getLogger(), build);
         ManagedRelease begun;
         try {
             begun = ReleaseManager.get()

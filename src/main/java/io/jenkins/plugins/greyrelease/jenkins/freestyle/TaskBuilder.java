@@ -30,7 +30,7 @@ public abstract class TaskBuilder extends StepBuilder {
         TaskRunner work;
         try {
             release = StepCatalog.task(spec, given).flatMap(StepTask::canaryBatch);
-            work = StepTasks.of(build, spec, given, new BuildAttendant(listener.getLogger(), build.getWorkspace()));
+            work = StepTasks.of(build, spec, given, new BuildAttendant(listener.getLogger(), build));
         } catch (BadArgumentsException e) {
             throw new AbortException(e.getMessage());
         }

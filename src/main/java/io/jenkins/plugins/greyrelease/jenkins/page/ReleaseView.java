@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterPicture;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Course;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Part;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseRun;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -90,7 +91,8 @@ record ReleaseView(
 
     private String ended() {
         return outcome.map(end -> switch (end.status()) {
-                    case SUCCESS -> "Released";
+                    case SUCCESS ->
+                        ReleaseRun.UNCHANGED.equals(end.result().get("outcome")) ? "Nothing changed" : "Released";
                     case UNSTABLE -> "Released in part";
                     case FAILURE -> "Rolled back";
                     case ABORTED -> "Stopped";

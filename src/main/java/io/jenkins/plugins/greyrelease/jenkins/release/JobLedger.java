@@ -45,17 +45,25 @@ public final class JobLedger {
         try {
             return Files.exists(file)
                     ? ManifestJson.MAPPER.readValue(Files.readAllBytes(file), VersionsInService.class)
-                    : new VersionsInService(null);
+                    : new VersionsInService(List.of());
         } catch (JacksonException e) {
             LOGGER.log(
                     Level.WARNING,
                     "What runs where cannot be understood in " + file + " and is written down again with the next"
                             + " release: " + e.getOriginalMessage());
-            return new VersionsInService(null);
+            return new VersionsInService(List.of());
         } catch (IOException e) {
             LOGGER.log(Level.WARNING, "What runs where cannot be read from " + file, e);
-            return new VersionsInService(null);
+            return new VersionsInService(List.of());
         }
+    }
+
+    /** Whether the job of this run is known to have released the app. */
+    boolean hasReleased(String run, String namespace, String app) {
+        return jobDirectory
+                .apply(run)
+                .filter(job -> read(job).released().contains(namespace + "/" + app))
+                .isPresent();
     }
 
     /** Notes the end of a release. Never fails: a problem with the summary must not fail the release. */

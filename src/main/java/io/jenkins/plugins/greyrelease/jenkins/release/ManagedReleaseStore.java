@@ -21,4 +21,7 @@ interface ManagedReleaseStore {
 
     /** The ended releases of a run, oldest first. */
     List<SavedUndertaking> ended(String run);
+
+    /** Whether any run of this run's job has had a release of the app; rollbacks do not count. */
+    boolean jobHasReleased(String run, String namespace, String app);
 }

@@ -56,6 +56,7 @@ final class ManagedReleases {
         ReleaseRequest request = ReleaseRequest.of(step, given);
         String asked = JsonMaps.write(given);
         List<SavedUndertaking> ended = setting.store().ended(run);
+        boolean failing = id == null && request instanceof ReleaseRequest.Back && callbacks.isFailing();
         ManagedRelease managed;
         boolean fresh;
         synchronized (known) {
@@ -68,7 +69,7 @@ final class ManagedReleases {
                             .or(() -> ended(ended, each -> each.isAskedForBy(run, step.name(), asked)))
                     : Optional.ofNullable(known.get(id)).or(() -> ended(ended, each -> each.id.equals(id)));
             fresh = before.isEmpty();
-            managed = before.orElseGet(() -> create(run, step, request, asked));
+            managed = before.orElseGet(() -> create(run, step, request, asked, failing));
             known.put(managed.id(), managed);
             managed.attendance().expect();
         }
@@ -123,7 +124,7 @@ final class ManagedReleases {
         managed.start();
     }
 
-    private ManagedRelease create(String run, StepSpec step, ReleaseRequest request, String asked) {
+    private ManagedRelease create(String run, StepSpec step, ReleaseRequest request, String asked, boolean failing) {
         SavedUndertaking saved = new SavedUndertaking();
         saved.id = ids.next(ID_LENGTH);
         saved.run = run;
@@ -132,6 +133,7 @@ final class ManagedReleases {
         saved.namespace = request.namespace();
         saved.asked = asked;
         saved.arguments = asked;
+        saved.failing = failing ? Boolean.TRUE : null;
         saved.begun = setting.scheduler().now().toString();
         ManagedRelease managed = new ManagedRelease(saved, step, setting);
         managed.save();

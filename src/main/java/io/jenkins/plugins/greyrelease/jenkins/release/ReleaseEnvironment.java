@@ -19,11 +19,16 @@ import io.jenkins.plugins.greyrelease.step.NotificationState;
 import io.jenkins.plugins.greyrelease.step.RegistryTroubles;
 import io.jenkins.plugins.greyrelease.step.RunNotifier;
 import io.jenkins.plugins.greyrelease.step.RunRef;
+import io.jenkins.plugins.greyrelease.step.RunReleases;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRun;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -90,6 +95,25 @@ final class ReleaseEnvironment implements StepEnvironment {
         synchronized (saved) {
             return saved.release != null;
         }
+    }
+
+    @Override
+    public RunReleases runReleases(String namespace, String app) {
+        // A release moves from the open ones to the ended ones, so reading in this order misses none.
+        Map<String, SavedUndertaking> ofRun = new HashMap<>();
+        setting.store().open().forEach(each -> ofRun.put(each.id, each));
+        setting.store().ended(saved.run).forEach(each -> ofRun.put(each.id, each));
+        List<SavedUndertaking> releases = ofRun.values().stream()
+                .filter(each -> each.run.equals(saved.run) && each.releases(namespace, app))
+                .sorted(Comparator.comparing(each -> Instant.parse(each.begun)))
+                .toList();
+        return new RunReleases(
+                Boolean.TRUE.equals(saved.failing)
+                        && (!releases.isEmpty() || setting.store().jobHasReleased(saved.run, namespace, app)),
+                releases.stream()
+                        .filter(each -> each.release != null)
+                        .map(each -> new RunReleases.Started(each.release, each.clusters(), each.ended == null))
+                        .toList());
     }
 
     /** Until the release has begun, only the clusters that the run may use. */

@@ -39,6 +39,11 @@ public interface RunCallbacks {
                 new IllegalStateException("who attends here reads no configuration, not " + path));
     }
 
+    /** Whether the run is failing. Called only when a rollback step starts, on that step's thread. */
+    default boolean isFailing() {
+        return false;
+    }
+
     /** See {@link io.jenkins.plugins.greyrelease.step.StepEnvironment#hasBlock}. */
     default boolean hasBlock() {
         return false;

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
+import io.jenkins.plugins.greyrelease.step.release.RollbackSpec;
 import java.util.List;
 import java.util.Map;
 
@@ -62,6 +63,9 @@ final class SavedUndertaking {
      */
     Boolean known;
 
+    /** For a rollback: whether its run was failing when the step started. Null counts as false. */
+    Boolean failing;
+
     /** Who stopped it; null: nobody did. */
     String abortedBy;
 
@@ -83,6 +87,15 @@ final class SavedUndertaking {
     boolean isAskedForBy(String otherRun, String otherStep, String otherAsked) {
         boolean forgotten = known == null ? ended == null : !known;
         return forgotten && run.equals(otherRun) && step.equals(otherStep) && asked.equals(otherAsked);
+    }
+
+    /** Whether this releases a new version of the app, unlike a rollback. */
+    boolean releases(String otherNamespace, String otherApp) {
+        return !isRollback() && namespace.equals(otherNamespace) && app.equals(otherApp);
+    }
+
+    boolean isRollback() {
+        return RollbackSpec.ROLLBACK.name().equals(step);
     }
 
     /** The outcome, if it has ended. */

@@ -1,23 +1,35 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
-import static io.jenkins.plugins.greyrelease.step.catalog.StepCatalog.ROLLBACK;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Which version of which app runs in which cluster, from the ended releases of one job. Others may have released since.
  *
  * @param places in the order of their first release
+ * @param released the apps that the job has released, as {@code namespace/app}; rollbacks do not count
  */
-public record VersionsInService(List<Place> places) {
+public record VersionsInService(List<Place> places, List<String> released) {
     /** If there are more, the ones with the oldest release are dropped. */
     private static final int MOST = 1000;
 
     public VersionsInService {
         places = places == null ? List.of() : List.copyOf(places);
+        // Older files lack the list. A place without a remark got its version from a release of the job.
+        released = released != null
+                ? List.copyOf(released)
+                : places.stream()
+                        .filter(place -> "".equals(place.remark()))
+                        .map(place -> place.namespace() + "/" + place.app())
+                        .distinct()
+                        .toList();
+    }
+
+    public VersionsInService(List<Place> places) {
+        this(places, null);
     }
 
     /**
@@ -67,7 +79,11 @@ public record VersionsInService(List<Place> places) {
                 }
             }
         }
-        return known;
+        if (ended.isRollback() || known.equals(this)) {
+            return known;
+        }
+        Stream<String> apps = Stream.concat(released.stream(), Stream.of(ended.namespace + "/" + ended.app));
+        return new VersionsInService(known.places, apps.distinct().toList());
     }
 
     private VersionsInService after(
@@ -83,7 +99,7 @@ public record VersionsInService(List<Place> places) {
         List<Revision> made = before == null ? List.of() : before.revisions();
         return switch (text(cluster.get("ended"))) {
             case "new" ->
-                ROLLBACK.name().equals(ended.step)
+                ended.isRollback()
                         ? with(fresh, text(result.get("image")), "an earlier version, brought back", List.of())
                         : with(fresh, text(result.get("image")), "", joined(made, revisions));
             case "old" ->
@@ -141,7 +157,7 @@ public record VersionsInService(List<Place> places) {
         if (all.size() > MOST) {
             all.stream().min((a, b) -> a.at().compareTo(b.at())).ifPresent(all::remove);
         }
-        return new VersionsInService(all);
+        return new VersionsInService(all, released);
     }
 
     private static String text(Object value) {

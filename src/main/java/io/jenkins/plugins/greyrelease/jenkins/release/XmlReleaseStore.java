@@ -6,12 +6,14 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 
 /**
  * Stores each managed release as an XML file: while under way in a directory of the controller, afterwards in the
@@ -81,6 +83,24 @@ final class XmlReleaseStore implements ManagedReleaseStore {
         // the job may have been renamed since
         ended.forEach(each -> each.run = run);
         return ended;
+    }
+
+    @Override
+    public boolean jobHasReleased(String run, String namespace, String app) {
+        if (ledger.hasReleased(run, namespace, app)) {
+            return true;
+        }
+        // Older ledgers keep only the last release in each cluster, which may be a rollback.
+        File[] runs = runDirectory
+                .apply(run)
+                .map(File::getParentFile)
+                .map(File::listFiles)
+                .orElse(new File[0]);
+        String job = run.substring(0, run.lastIndexOf('#') + 1);
+        return Stream.concat(
+                        open().stream().filter(each -> each.run.startsWith(job)),
+                        Arrays.stream(runs).flatMap(each -> read(ofRun(each)).stream()))
+                .anyMatch(each -> each.releases(namespace, app));
     }
 
     private static File ofRun(File run) {

@@ -33,6 +33,12 @@ public abstract class GreyStep extends Step {
         }
     }
 
+    /** Sets an argument for which null and blank text differ from leaving it out; both are stored as empty text. */
+    protected final void setEvenIfBlank(String name, Object value) {
+        arguments.put(name, "");
+        set(name, value);
+    }
+
     /** An argument as it was given; null if it was not. */
     protected final Object given(String name) {
         return arguments.get(name);

@@ -24,7 +24,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.jenkinsci.plugins.workflow.actions.BodyInvocationAction;
 import org.jenkinsci.plugins.workflow.actions.WarningAction;
+import org.jenkinsci.plugins.workflow.graph.BlockEndNode;
 import org.jenkinsci.plugins.workflow.graph.FlowNode;
 import org.jenkinsci.plugins.workflow.steps.BodyExecution;
 import org.jenkinsci.plugins.workflow.steps.BodyExecutionCallback;
@@ -124,6 +126,35 @@ record PipelineStepContext(StepContext context, String step) {
         } catch (IOException | InterruptedException e) {
             throw new RefusedException("the environment of " + step + " cannot be read: " + e.getMessage());
         }
+    }
+
+    /**
+     * Whether the run is failing: its result is worse than SUCCESS, or a step has failed before this one, in the same
+     * block or an enclosing one. The result alone is not enough, because it is not set yet in {@code catch} and
+     * {@code finally}. Failures that a finished block has handled do not count, nor do earlier attempts of a retry.
+     */
+    boolean isFailing() {
+        try {
+            Result result = context.get(Run.class).getResult();
+            if (result != null && result != Result.SUCCESS) {
+                return true;
+            }
+            for (FlowNode node = context.get(FlowNode.class); node != null; node = previous(node)) {
+                if (node.getError() != null && node.getAction(BodyInvocationAction.class) == null) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException | InterruptedException e) {
+            throw new RefusedException(step + " cannot determine whether the run is failing: " + e.getMessage());
+        }
+    }
+
+    /** The node before this one, skipping the contents of finished blocks; null at the start of the run. */
+    private static FlowNode previous(FlowNode node) {
+        return node instanceof BlockEndNode<?> end
+                ? end.getStartNode()
+                : node.getParents().stream().findFirst().orElse(null);
     }
 
     /** Saves the step's state with the run. Completes when that is done; a failure is logged with what is lost. */

@@ -117,6 +117,11 @@ final class ReleaseExecution extends StepExecution {
         }
 
         @Override
+        public boolean isFailing() {
+            return surroundings().isFailing();
+        }
+
+        @Override
         public CompletableFuture<String> readFile(String path) {
             return surroundings().readFile(path);
         }

@@ -31,6 +31,16 @@ public final class RollbackStep extends ReleaseStep {
         set("to", to);
     }
 
+    public Object getRelease() {
+        return given("release");
+    }
+
+    /** Null means that nothing was released, so it must not turn the call into a rollback to the version before. */
+    @DataBoundSetter
+    public void setRelease(Object release) {
+        setEvenIfBlank("release", release);
+    }
+
     public Object getBatches() {
         return given("batches");
     }

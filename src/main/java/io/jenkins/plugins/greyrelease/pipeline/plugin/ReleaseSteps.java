@@ -51,6 +51,9 @@ final class ReleaseSteps {
                                 if (failure != null) {
                                     fail(context, failure);
                                 } else {
+                                    if (ReleaseRequest.isNew(step)) {
+                                        BuildReleases.of(context).add(run);
+                                    }
                                     host.releases(run.spec());
                                     run(context, host, run);
                                 }

@@ -18,6 +18,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
+import io.jenkins.plugins.greyrelease.step.RunReleases;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
@@ -87,6 +88,11 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     @Override
     public final Optional<Release> surrounding() {
         return release(variable("GREY_RELEASE"));
+    }
+
+    @Override
+    public final RunReleases runReleases(String namespace, String app) {
+        return BuildReleases.of(context).seenBy(context, namespace, app);
     }
 
     /** Runs what concerns the pipeline, one after the other, where its steps run. */

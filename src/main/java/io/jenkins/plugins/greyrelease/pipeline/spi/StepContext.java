@@ -22,6 +22,15 @@ public interface StepContext {
     /** The build as a whole. */
     PipelineBuild build();
 
+    /**
+     * Whether the run is failing: its result is worse than SUCCESS, or a step has failed before this one, in the same
+     * block or an enclosing one. This is what a step can find out in Jenkins, too.
+     */
+    boolean isFailing();
+
+    /** Whether the Jenkinsfile, or code that it uses, has a step that may release this app, reached or not. */
+    boolean mayRelease(String namespace, String app);
+
     /** Time and execution. */
     Scheduler scheduler();
 

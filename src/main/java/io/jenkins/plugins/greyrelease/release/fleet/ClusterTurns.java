@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress;
 import io.jenkins.plugins.greyrelease.release.preflight.RolloutContext;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseBeginning;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.template.ConfigReferences;
 import java.util.Collection;
 import java.util.List;
@@ -75,7 +76,9 @@ final class ClusterTurns {
                 batches,
                 spec.batches().sizes().stream().map(Object::toString).toList(),
                 spec.change() instanceof Change.Earlier,
-                String.join(", ", config(place.fresh(), place.old())));
+                String.join(", ", config(place.fresh(), place.old())),
+                place.old().map(TemplateHash::of).orElse(""),
+                place.fresh().map(TemplateHash::of).orElse(""));
     }
 
     /** The ConfigMaps with released configuration that only the new version reads. */

@@ -22,6 +22,8 @@ import java.util.regex.Pattern;
  * @param sizes of all batches, as they were asked for; none: the record does not say
  * @param back whether it is a rollback to an earlier version
  * @param config name of the ConfigMap with other configuration than before; empty: it stays
+ * @param fromTemplate {@link TemplateHash} of the version before; empty if the record does not have it
+ * @param toTemplate the same of the new version
  */
 public record ReleaseBeginning(
         String by,
@@ -32,7 +34,9 @@ public record ReleaseBeginning(
         int batches,
         List<String> sizes,
         boolean back,
-        String config) {
+        String config,
+        String fromTemplate,
+        String toTemplate) {
     /** Its key in the line. */
     public static final String KEY = "begins";
 
@@ -55,6 +59,7 @@ public record ReleaseBeginning(
         to.forEach(node.putArray("to")::add);
         sizes.forEach(node.putArray("sizes")::add);
         node.put("plan", plan).put("pods", pods).put("batches", batches).put("back", back);
+        node.put("fromTemplate", fromTemplate).put("toTemplate", toTemplate);
         return config.isEmpty() ? node : node.put("config", config);
     }
 
@@ -71,7 +76,9 @@ public record ReleaseBeginning(
                     node.path("batches").asInt(),
                     texts(node.path("sizes")),
                     node.path("back").asBoolean(),
-                    node.path("config").asText()));
+                    node.path("config").asText(),
+                    node.path("fromTemplate").asText(),
+                    node.path("toTemplate").asText()));
         }
         Matcher words = TEXT.matcher(event.text());
         return event.is(Kind.CLUSTER_STARTED) && words.matches()
@@ -84,6 +91,8 @@ public record ReleaseBeginning(
                         0,
                         List.of(),
                         words.group(2) != null,
+                        "",
+                        "",
                         ""))
                 : Optional.empty();
     }

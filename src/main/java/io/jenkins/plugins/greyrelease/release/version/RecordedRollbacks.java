@@ -1,19 +1,14 @@
 package io.jenkins.plugins.greyrelease.release.version;
 
 import io.jenkins.plugins.greyrelease.release.state.RecordedEvent;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-
-import io.jenkins.plugins.greyrelease.release.state.RecordLines;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.version.RevisionHistory.Revision;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The versions that were rolled back, from the records of an app's clusters. Pure. */
 public final class RecordedRollbacks {
@@ -24,19 +19,23 @@ public final class RecordedRollbacks {
     /** @param events the lines of each cluster's record, see {@code ReleaseRecord.EVENTS} */
     public RecordedRollbacks(Map<String, String> events) {
         events.forEach((cluster, lines) -> byCluster.put(cluster, RolledBackVersion.read(lines)));
-        order = new ReleaseOrder(events.values().stream().map(RecordedEvent::all).toList());
+        order = new ReleaseOrder(
+                events.values().stream().map(RecordedEvent::all).toList());
         order.oldestFirst().forEach(release -> apply(lines(release).toList()));
     }
 
     private Stream<RolledBackVersion> lines(String release) {
-        return byCluster.values().stream().flatMap(List::stream).filter(each -> each.release().equals(release));
+        return byCluster.values().stream().flatMap(List::stream).filter(each -> each.release()
+                .equals(release));
     }
 
     /** Somebody who rolls back to a version that was itself rolled back wants it again: it then counts as good. */
     private void apply(List<RolledBackVersion> release) {
         boolean again = standing.removeIf(before -> release.stream()
-                .anyMatch(each ->
-                        each.asked() && order.precedes(before.release(), each.release()) && !before.isOfSettings() && before.from().equals(each.to())));
+                .anyMatch(each -> each.asked()
+                        && order.precedes(before.release(), each.release())
+                        && !before.isOfSettings()
+                        && before.from().equals(each.to())));
         if (!again) {
             standing.addAll(release);
         }
@@ -44,7 +43,9 @@ public final class RecordedRollbacks {
 
     /** The rollbacks that no other release is known to follow. */
     List<RolledBackVersion> newest() {
-        return order.newest().stream().flatMap(release -> lines(release).limit(1)).toList();
+        return order.newest().stream()
+                .flatMap(release -> lines(release).limit(1))
+                .toList();
     }
 
     /** The number of releases that no other release is known to follow; more than one if they share no cluster. */

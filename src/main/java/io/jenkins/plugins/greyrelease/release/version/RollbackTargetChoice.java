@@ -56,7 +56,8 @@ public final class RollbackTargetChoice {
     }
 
     private Choice before() {
-        List<RolledBackVersion> last = records.newest().stream().filter(this::isAsItWas).toList();
+        List<RolledBackVersion> last =
+                records.newest().stream().filter(this::isAsItWas).toList();
         if (last.isEmpty()) {
             return oneVersionBack();
         }
@@ -71,14 +72,17 @@ public final class RollbackTargetChoice {
                 .<Choice>map(each -> new Choice.Refused("release " + each.release()
                         + " rolled back by itself, and another release ran in other clusters before or after it."
                         + " Select the clusters with 'clusters', or name the version"
-                        + advice(fleet.stream().flatMap(past -> previous(past).stream()).toList())))
+                        + advice(fleet.stream()
+                                .flatMap(past -> previous(past).stream())
+                                .toList())))
                 .orElse(choice);
     }
 
     private boolean changesClustersOf(RolledBackVersion rollback, RollbackTarget version) {
         return fleet.stream()
                 .filter(past -> records.of(past.cluster(), rollback.release()).isPresent())
-                .anyMatch(past -> past.template(version).filter(past.now()::hasPodsOf).isEmpty());
+                .anyMatch(past ->
+                        past.template(version).filter(past.now()::hasPodsOf).isEmpty());
     }
 
     private Choice oneVersionBack() {

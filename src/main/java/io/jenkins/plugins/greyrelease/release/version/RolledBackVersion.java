@@ -9,8 +9,6 @@ import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
-import java.time.DateTimeException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,8 +27,7 @@ import java.util.regex.Pattern;
  * @param template hash of its pod template
  * @param to images of the version that the cluster has had since; none: the record does not say
  */
-public record RolledBackVersion(
-        String release, boolean asked, List<String> from, String template, List<String> to) {
+public record RolledBackVersion(String release, boolean asked, List<String> from, String template, List<String> to) {
     /** Its key in the line. */
     public static final String KEY = "takenBack";
 
@@ -105,8 +102,7 @@ public record RolledBackVersion(
                     texts(node.path("to"))));
         }
         return text.startsWith("release " + release + ": " + Outcome.ROLLED_BACK) && brought.containsKey(release)
-                ? Optional.of(
-                        new RolledBackVersion(release, false, List.of(brought.get(release)), "", List.of()))
+                ? Optional.of(new RolledBackVersion(release, false, List.of(brought.get(release)), "", List.of()))
                 : Optional.empty();
     }
 

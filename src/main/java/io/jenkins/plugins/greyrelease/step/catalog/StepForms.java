@@ -24,7 +24,7 @@ public final class StepForms {
             canaryBatch: release an app in batches: app image namespace clusters batches onFailure
             blueGreen: release an app all at once, after a check: app image namespace clusters
             trafficShift: divide requests between two versions: weight
-            rollback: roll an app back: app namespace clusters to
+            rollback: roll an app back: app namespace clusters to release
             hpaPolicy: write and check an autoscaler: app namespace clusters min max cpu
             pdbGuard: check disruption budgets: app namespace clusters fix
             nodeMaintenance: drain nodes: cluster nodes maxParallel dryRun
@@ -187,6 +187,7 @@ public final class StepForms {
             nodeMaintenance.maxParallel=Nodes in one round
             podExec.maxParallel=Pods at the same time
             rackSpread.apply=Application that gets the constraint
+            rollback.release=Release to undo
             sonarGate.project=SonarQube project
             """, "=", Function.identity());
 

@@ -18,6 +18,13 @@ final class ReleaseOutcomes {
         return new StepOutcome(status(result.outcome(), aborted), result.reason(), map(result));
     }
 
+    /** The outcome of a rollback that started no release, with the same keys as any other. */
+    static StepOutcome unchanged(Status status, String reason) {
+        Map<String, Object> map = map(new ReleaseResult("", ReleaseResult.Outcome.RELEASED, "", "", List.of(), reason));
+        map.put("outcome", ReleaseRun.UNCHANGED);
+        return new StepOutcome(status, reason, map);
+    }
+
     private static Status status(ReleaseResult.Outcome outcome, boolean aborted) {
         return switch (outcome) {
             case RELEASED -> Status.SUCCESS;

@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.release.remote.PinnedDigests;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.RunReleases;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.TagResolver;
@@ -178,6 +179,18 @@ public sealed interface ReleaseRequest {
 
     /** {@code rollback}. */
     record Back(RollbackArgs args) implements ReleaseRequest {
+
+        @Override
+        public CompletableFuture<ReleaseRun> run(StepEnvironment host, boolean hasBlock) {
+            if (args.to().isEmpty()) {
+                RunReleases run = host.runReleases(namespace(), app());
+                if (args.release().isPresent() || run.ownOnly()) {
+                    return new ReleaseUndo(host, args, run.started()).run();
+                }
+            }
+            return ReleaseRequest.super.run(host, hasBlock);
+        }
+
         @Override
         public String app() {
             return args.app();

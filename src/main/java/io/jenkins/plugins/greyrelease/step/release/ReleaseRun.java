@@ -6,9 +6,11 @@ import io.jenkins.plugins.greyrelease.release.CheckNotes;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
+import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.release.RunningVersion;
+import io.jenkins.plugins.greyrelease.release.version.UndoPlan;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.util.ArrayList;
@@ -26,6 +28,9 @@ public final class ReleaseRun implements ReleaseHooks {
     /** Of a step without a block. */
     public static final Verdict NOT_ASKED_FOR = new Verdict.Unchecked("none was asked for");
 
+    /** The {@code outcome} of a rollback that had nothing to undo. */
+    public static final String UNCHANGED = "unchanged";
+
     private final StepEnvironment host;
     private final ReleaseSpec spec;
     private final boolean hasBlock;
@@ -36,6 +41,11 @@ public final class ReleaseRun implements ReleaseHooks {
     private final List<ReleaseEvent> early = new ArrayList<>();
 
     private Optional<SavedRelease> planned = Optional.empty();
+    private List<UndoPlan.Target> undone = List.of();
+
+    /** The outcome, if it is known beforehand that no release will start. */
+    private Optional<StepOutcome> unchanged = Optional.empty();
+
     private volatile Release release;
     private boolean aborted;
 
@@ -52,6 +62,24 @@ public final class ReleaseRun implements ReleaseHooks {
         this.notes = new HostNotes(host);
     }
 
+    /** A rollback that changes nothing: it only logs the reason and ends with this status. */
+    static ReleaseRun unchanged(StepEnvironment host, ReleaseSpec spec, StepOutcome.Status status, String reason) {
+        ReleaseRun run = new ReleaseRun(host, spec, false, IfBusy.REFUSE);
+        run.unchanged = Optional.of(ReleaseOutcomes.unchanged(status, reason));
+        return run;
+    }
+
+    /** The outcome, if {@link #start} will not start a release because there is nothing to undo. */
+    public Optional<StepOutcome> unchanged() {
+        return unchanged;
+    }
+
+    /** Rejects the rollback if one of these clusters has changed since it was read. */
+    ReleaseRun undoing(List<UndoPlan.Target> clusters) {
+        undone = List.copyOf(clusters);
+        return this;
+    }
+
     /** Refuses the release unless it is the one that was planned; to be called before {@link #start}. */
     public ReleaseRun asPlanned(Optional<SavedRelease> saved) {
         planned = saved;
@@ -65,11 +93,26 @@ public final class ReleaseRun implements ReleaseHooks {
         if (!found.isEmpty()) {
             found.set(0, "this is no longer as it was planned; plan it again: " + found.get(0));
         }
+        for (UndoPlan.Target each : undone) {
+            RunningVersion now = running.get(each.cluster());
+            if (now != null && !each.expects(now.template())) {
+                found.add("cluster " + each.cluster() + ": release " + each.release()
+                        + " was replaced while the rollback was starting; the cluster runs "
+                        + String.join(", ", now.images()));
+            }
+        }
         return found;
     }
 
     /** Starts the release. Call it once. The future never fails: problems are outcomes. */
     public CompletableFuture<StepOutcome> start() {
+        if (unchanged.isPresent()) {
+            // The host reports the message of any other outcome as the step's error.
+            unchanged
+                    .filter(end -> end.status() == StepOutcome.Status.SUCCESS)
+                    .ifPresent(end -> host.log(end.message()));
+            return CompletableFuture.completedFuture(unchanged.get());
+        }
         Release begun = host.release(spec, this, ifBusy);
         synchronized (early) {
             release = begun;
@@ -94,6 +137,9 @@ public final class ReleaseRun implements ReleaseHooks {
      * @param by who or what stops it, in words
      */
     public void abort(String by) {
+        if (unchanged.isPresent()) {
+            return;
+        }
         aborted = true;
         release.command(Release.Command.ABORT, by).whenComplete((answer, failure) -> {
             if (failure != null) {
@@ -122,7 +168,10 @@ public final class ReleaseRun implements ReleaseHooks {
         return spec;
     }
 
-    /** The release itself, for an operator's commands; null before {@link #start}. */
+    /**
+     * The release itself, for an operator's commands; null before {@link #start}, and if the outcome is {@link
+     * #unchanged()}.
+     */
     public Release release() {
         return release;
     }

@@ -26,6 +26,8 @@ import java.util.regex.Pattern;
  * @param namespace where it lives in every cluster
  * @param clusters names or {@code label:value}, in order; empty: all that run the app, the last one first
  * @param to revision number or image; empty: the version before this one
+ * @param release id of the release to undo; an empty string if the argument was given without a value, which means
+ *     that there is no release to undo
  * @param batches sizes and order of the batches; one batch of all pods if no sizes are given
  * @param supersede whether another release that is under way is rolled back first
  * @param without clusters to leave out
@@ -35,10 +37,13 @@ public record RollbackArgs(
         String namespace,
         List<String> clusters,
         Optional<String> to,
+        Optional<String> release,
         Batches batches,
         boolean supersede,
         List<String> without) {
     private static final Pattern REVISION_OR_IMAGE = Pattern.compile("[1-9]\\d{0,8}|" + NamePatterns.IMAGE.pattern());
+
+    private static final Pattern RELEASE_ID = Pattern.compile("[a-z0-9]{1,63}");
 
     public RollbackArgs {
         clusters = List.copyOf(clusters);
@@ -63,6 +68,8 @@ public record RollbackArgs(
                                 REVISION_OR_IMAGE,
                                 "must be a revision's number from 1, or an image that ran before"))
                         .filter(to -> !to.isEmpty()),
+                Optional.of(reader.text("release", "", RELEASE_ID, "must be the id of a release, such as 'k3x9a'"))
+                        .filter(id -> given.containsKey("release")),
                 new Batches(
                         reader.batches("batches", List.of(new BatchSize.Percent(100))),
                         reader.choice("spread", Spread.SEQUENCE, List.of(Spread.values())),
@@ -72,6 +79,9 @@ public record RollbackArgs(
                 reader.texts("without"));
         if (args.batches.spread() != Spread.SEQUENCE && args.batches.maxParallel() > 1) {
             reader.misplaced("maxParallel", CanaryBatchArgs.ONLY_IN_SEQUENCE);
+        }
+        if (reader.has("to") && reader.has("release")) {
+            reader.misplaced("release", "cannot be combined with 'to'; give one of them");
         }
         reader.end();
         return args;

@@ -24,6 +24,11 @@ public final class RollbackSpec {
                             "all that run the app, the last one first",
                             "Names or 'label:value', in order."),
                     optional("to", Type.TEXT, "the version before this one", "A revision's number, or its image."),
+                    optional(
+                            "release",
+                            Type.TEXT,
+                            "a failing run of a job that releases the app undoes only its own release",
+                            "The id of a release, as canaryBatch returns it. Undoes that release in the clusters where it is still in place, and changes nothing elsewhere."),
                     optional("batches", Type.BATCHES, "100%", "Sizes in order; all at once if not given."),
                     ReleaseParameters.SPREAD,
                     ReleaseParameters.MAX_PARALLEL,
@@ -32,4 +37,9 @@ public final class RollbackSpec {
             false);
 
     private RollbackSpec() {}
+
+    /** Whether this is {@code rollback}'s {@code release}, the only parameter for which null differs from absent. */
+    public static boolean isRelease(String step, String parameter) {
+        return step.equals(ROLLBACK.name()) && parameter.equals("release");
+    }
 }

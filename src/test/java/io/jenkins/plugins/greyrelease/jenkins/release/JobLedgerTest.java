@@ -20,6 +20,8 @@ class JobLedgerTest {
 
     private final Map<String, List<Revision>> revisions = new HashMap<>();
 
+    private String step = "canaryBatch";
+
     private JobLedger ledger() {
         return new JobLedger(
                 run -> run.startsWith("cart#") ? Optional.of(job.toFile()) : Optional.empty(),
@@ -36,6 +38,7 @@ class JobLedgerTest {
         saved.app = "cart";
         saved.namespace = "shop";
         saved.run = run;
+        saved.step = step;
         saved.ended = "2026-01-0" + number + "T08:00:00Z";
         List<Map<String, String>> list = java.util.Arrays.stream(clusters)
                 .map(each -> Map.of("cluster", each.split("=")[0], "ended", each.split("=")[1]))
@@ -61,6 +64,32 @@ class JobLedgerTest {
                 .isEqualTo(new Place(
                         "cart", "shop", "gd9-a", "cart:v2", "r2", "cart#2", "2026-01-02T08:00:00Z", "", List.of()));
         assertThat(in("gd9-b").image()).isEqualTo("cart:v1");
+    }
+
+    @Test
+    void aJobThatHasReleasedAnAppDiffersFromOneThatOnlyRollsItBack() {
+        step = "rollback";
+        ends(1, "cart:v1", "gd9-a=new");
+        assertThat(ledger().hasReleased("cart#2", "shop", "cart")).isFalse();
+
+        step = "canaryBatch";
+        ends(2, "cart:v2", "gd9-a=new");
+        step = "rollback";
+        ends(3, "cart:v1", "gd9-a=new");
+
+        assertThat(ledger().hasReleased("cart#4", "shop", "cart")).isTrue();
+        assertThat(ledger().hasReleased("cart#4", "shop", "search")).isFalse();
+    }
+
+    @Test
+    void aLedgerWithoutTheListOfAppsStillShowsWhatTheJobReleased() throws IOException {
+        Files.writeString(job.resolve("grey-release.json"), """
+            {"places": [
+              {"app": "cart", "namespace": "shop", "cluster": "a", "remark": ""},
+              {"app": "search", "namespace": "shop", "cluster": "a", "remark": "an earlier version, brought back"}]}
+            """);
+
+        assertThat(JobLedger.read(job.toFile()).released()).containsExactly("shop/cart");
     }
 
     @Test

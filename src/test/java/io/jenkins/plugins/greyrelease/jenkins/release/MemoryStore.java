@@ -56,6 +56,12 @@ final class MemoryStore implements ManagedReleaseStore {
         return copies(saved -> saved.ended != null && saved.run.equals(run));
     }
 
+    @Override
+    public boolean jobHasReleased(String run, String namespace, String app) {
+        String job = run.substring(0, run.indexOf('#') + 1);
+        return all.values().stream().anyMatch(each -> each.run.startsWith(job) && each.releases(namespace, app));
+    }
+
     private List<SavedUndertaking> copies(java.util.function.Predicate<SavedUndertaking> wanted) {
         List<SavedUndertaking> copies = new ArrayList<>();
         all.values().stream().filter(wanted).forEach(saved -> copies.add(copy(saved)));
@@ -78,6 +84,7 @@ final class MemoryStore implements ManagedReleaseStore {
         copy.news = from.news;
         copy.begun = from.begun;
         copy.release = from.release;
+        copy.failing = from.failing;
         copy.known = from.known;
         copy.abortedBy = from.abortedBy;
         copy.ended = from.ended;

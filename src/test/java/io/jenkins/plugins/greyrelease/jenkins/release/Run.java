@@ -26,12 +26,18 @@ final class Run implements RunCallbacks {
     final Map<String, String> files = new TreeMap<>();
 
     StepOutcome outcome;
+    boolean failing;
     Function<String, CompletableFuture<Verdict>> judge =
             label -> CompletableFuture.completedFuture(new Verdict.Passed());
 
     @Override
     public void log(String line) {
         log.add(line);
+    }
+
+    @Override
+    public boolean isFailing() {
+        return failing;
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.jenkins.plugins.greyrelease.release.RollbackTarget;
 import io.jenkins.plugins.greyrelease.release.version.RevisionHistory.Revision;
 import io.jenkins.plugins.greyrelease.release.version.RollbackTargetChoice.Choice;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,11 +87,16 @@ class RollbackTargetChoiceTest {
     void theOrderOfLinesCountsAndNotTheirTimes() {
         String failed = line("2026-03-02T12:00:00Z", "r3", "3", "2", false);
         String earlierClock = ended("2026-03-01T00:00:00Z", "r4");
-        assertThat(tag(choose("", Map.of("a", failed + earlierClock, "b", failed), past("a", "2", "1"), past("b", "2", "1"))))
+        assertThat(tag(choose(
+                        "", Map.of("a", failed + earlierClock, "b", failed), past("a", "2", "1"), past("b", "2", "1"))))
                 .isEqualTo("1");
 
         String laterClock = ended("2030-01-01T00:00:00Z", "r2");
-        assertThat(tag(choose("", Map.of("a", laterClock + failed, "b", laterClock), past("a", "2", "1"), past("b", "2", "1"))))
+        assertThat(tag(choose(
+                        "",
+                        Map.of("a", laterClock + failed, "b", laterClock),
+                        past("a", "2", "1"),
+                        past("b", "2", "1"))))
                 .isEqualTo("2");
     }
 
@@ -102,7 +106,8 @@ class RollbackTargetChoiceTest {
                 + line("2026-03-02T09:00:00Z", "r6", "2", "3", true)
                 + ended("2026-03-02T06:00:00Z", "r7");
 
-        assertThat(tag(choose("", Map.of("a", record), past("a", "4", "3", "2")))).isEqualTo("3");
+        assertThat(tag(choose("", Map.of("a", record), past("a", "4", "3", "2"))))
+                .isEqualTo("3");
     }
 
     @Test
@@ -115,7 +120,8 @@ class RollbackTargetChoiceTest {
         assertThat(tag(choose("", record, new RevisionHistory("a", now, List.of(new Revision(6, bad, ""), restored)))))
                 .isEqualTo("3");
         Revision first = revision(1, template("reg.example/shop/cart:1"));
-        assertThat(tag(choose("", record, new RevisionHistory("a", restored, List.of(new Revision(4, bad, ""), first)))))
+        assertThat(tag(choose(
+                        "", record, new RevisionHistory("a", restored, List.of(new Revision(4, bad, ""), first)))))
                 .isEqualTo("1");
     }
 
@@ -124,7 +130,8 @@ class RollbackTargetChoiceTest {
         Map<String, String> records = Map.of(
                 "a", ended("2026-03-02T13:00:00Z", "r3"), "b", line("2026-03-02T12:00:00Z", "r4", "3", "2", false));
 
-        assertThat(tag(choose("", records, past("a", "4", "2", "1"), past("b", "2", "1")))).isEqualTo("2");
+        assertThat(tag(choose("", records, past("a", "4", "2", "1"), past("b", "2", "1"))))
+                .isEqualTo("2");
         assertThat(choose("", records, past("a", "2", "1"), past("b", "2", "1")))
                 .isInstanceOfSatisfying(Choice.Refused.class, refused -> assertThat(refused.problem())
                         .contains("release r4 rolled back by itself", "to: 'reg.example/shop/cart:1'"));
@@ -168,7 +175,8 @@ class RollbackTargetChoiceTest {
         Revision again = new Revision(2, past.before().get(0).template(), "r4");
         RevisionHistory later = new RevisionHistory(
                 "a", past.now(), List.of(again, past.before().get(1)));
-        assertThat(tag(choose("", Map.of("a", record + ended("2026-03-02T08:00:00Z", "r4")), later))).isEqualTo("3");
+        assertThat(tag(choose("", Map.of("a", record + ended("2026-03-02T08:00:00Z", "r4")), later)))
+                .isEqualTo("3");
     }
 
     @Test

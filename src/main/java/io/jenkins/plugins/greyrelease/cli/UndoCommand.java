@@ -1,0 +1,58 @@
+package io.jenkins.plugins.greyrelease.cli;
+
+import io.jenkins.plugins.greyrelease.cli.live.BatchCheck;
+import io.jenkins.plugins.greyrelease.cli.live.LiveHost;
+import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
+import io.jenkins.plugins.greyrelease.cli.live.ReleaseDriver;
+import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
+import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
+import io.jenkins.plugins.greyrelease.cli.option.ResumeHint;
+import io.jenkins.plugins.greyrelease.step.StepOutcome;
+import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseRun;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** {@code grey rollback --release}: undoes one release where it is still in place. */
+record UndoCommand(ReleaseCommand command, String release) {
+
+    /** @return the exit code; not 0 if there was nothing to undo, as for {@code grey rollback} without a release */
+    int run() throws IOException {
+        ReleaseRequest request = ReleaseRequest.of(StepCatalog.ROLLBACK, arguments());
+        PrintWriter out = command.spec().commandLine().getOut();
+        PrintWriter err = command.spec().commandLine().getErr();
+        try (LiveSession session = LiveSession.open(command.clusters(), err)) {
+            LiveHost host = new LiveHost(
+                    session, session.rollouts(), new BatchCheck(command.check(), System.in, session.person()), out);
+            ReleaseRun run = SimilarApp.await(session, command.app().key(), request.run(host, false));
+            Optional<StepOutcome> unchanged = run.unchanged();
+            if (unchanged.isPresent()) {
+                err.println("grey: " + unchanged.get().message());
+                return unchanged.get().status() == StepOutcome.Status.OPEN ? ExitCodes.OPEN : ExitCodes.BAD_INPUT;
+            }
+            String resume = ResumeHint.resumeAlone(
+                    command.spec(), command.app().whole(), run.spec().clusters());
+            return new ReleaseDriver(host, out, err, resume).drive(run, "released");
+        } catch (InterruptedException e) {
+            err.println("grey: stopped before anything was changed");
+            return ExitCodes.ABORTED;
+        } finally {
+            err.flush();
+        }
+    }
+
+    private Map<String, Object> arguments() {
+        Map<String, Object> arguments = new LinkedHashMap<>();
+        arguments.put("app", command.app().name());
+        arguments.put("namespace", command.app().namespace());
+        arguments.put("release", release);
+        if (!command.without().isEmpty()) {
+            arguments.put("without", command.without());
+        }
+        return arguments;
+    }
+}

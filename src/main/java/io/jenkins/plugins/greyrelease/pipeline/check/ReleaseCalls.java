@@ -1,0 +1,143 @@
+package io.jenkins.plugins.greyrelease.pipeline.check;
+
+import io.jenkins.plugins.greyrelease.step.StepSpec;
+import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceSpec;
+import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import io.jenkins.plugins.greyrelease.step.node.RackSpreadSpec;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import org.codehaus.groovy.ast.ClassCodeVisitorSupport;
+import org.codehaus.groovy.ast.ClassNode;
+import org.codehaus.groovy.ast.expr.MapExpression;
+import org.codehaus.groovy.ast.expr.MethodCallExpression;
+import org.codehaus.groovy.ast.expr.PropertyExpression;
+import org.codehaus.groovy.ast.expr.VariableExpression;
+import org.codehaus.groovy.classgen.GeneratorContext;
+import org.codehaus.groovy.control.CompilePhase;
+import org.codehaus.groovy.control.SourceUnit;
+import org.codehaus.groovy.control.customizers.CompilationCustomizer;
+
+/** The calls of release steps in the sources of a pipeline, whether or not the run reaches them. */
+public final class ReleaseCalls {
+    private final Map<String, Source> sources = new TreeMap<>();
+
+    /** The arguments of a call; an empty one is computed at run time and may have any value. */
+    private record Call(Optional<String> namespace, Optional<String> app) {
+
+        boolean mayRelease(String otherNamespace, String otherApp) {
+            return namespace.map(otherNamespace::equals).orElse(true)
+                    && app.map(otherApp::equals).orElse(true);
+        }
+    }
+
+    /**
+     * Collects the calls of each source that is compiled. It must run before a Declarative Pipeline is translated.
+     *
+     * @param shown maps the compiler's name of a source to its path
+     */
+    public CompilationCustomizer collector(UnaryOperator<String> shown) {
+        return new CompilationCustomizer(CompilePhase.CONVERSION) {
+            @Override
+            public void call(SourceUnit unit, GeneratorContext context, ClassNode type) {
+                sources.computeIfAbsent(shown.apply(unit.getName()), path -> new Source(unit))
+                        .visitClass(type);
+            }
+        };
+    }
+
+    /**
+     * Whether a call may release this app. A global of a shared library counts only if the pipeline uses it.
+     *
+     * @param globals the names of the libraries' globals
+     */
+    public boolean mayRelease(String namespace, String app, Set<String> globals) {
+        Map<String, Source> unused = new TreeMap<>();
+        Deque<Source> used = new ArrayDeque<>();
+        sources.forEach((path, source) -> globals.stream()
+                .filter(name -> path.endsWith("/vars/" + name + ".groovy"))
+                .findFirst()
+                .ifPresentOrElse(name -> unused.put(name, source), () -> used.add(source)));
+        while (!used.isEmpty()) {
+            Source source = used.remove();
+            if (source.calls.stream().anyMatch(call -> call.mayRelease(namespace, app))) {
+                return true;
+            }
+            source.names.stream().map(unused::remove).filter(Objects::nonNull).forEach(used::add);
+        }
+        return false;
+    }
+
+    /** The release calls of one source, and all names that it uses. */
+    private static final class Source extends ClassCodeVisitorSupport {
+        private final SourceUnit unit;
+        private final List<Call> calls = new ArrayList<>();
+        private final Set<String> names = new TreeSet<>();
+
+        Source(SourceUnit unit) {
+            this.unit = unit;
+        }
+
+        @Override
+        protected SourceUnit getSourceUnit() {
+            return unit;
+        }
+
+        @Override
+        public void visitMethodCallExpression(MethodCallExpression call) {
+            String name = call.getMethodAsString();
+            if (name != null) {
+                names.add(name);
+                StepCatalog.named(name).ifPresent(step -> collect(step, call));
+            }
+            super.visitMethodCallExpression(call);
+        }
+
+        @Override
+        public void visitVariableExpression(VariableExpression variable) {
+            names.add(variable.getName());
+            super.visitVariableExpression(variable);
+        }
+
+        @Override
+        public void visitPropertyExpression(PropertyExpression property) {
+            names.add(property.getProperty().getText());
+            super.visitPropertyExpression(property);
+        }
+
+        private void collect(StepSpec step, MethodCallExpression call) {
+            if (ReleaseRequest.isNew(step)) {
+                calls.add(new Call(namespace(call), literal(call, "app")));
+            } else if (step == CapacityAdviceSpec.CAPACITY_ADVICE || step == RackSpreadSpec.RACK_SPREAD) {
+                // These steps release the app that 'apply' names, with or without its namespace.
+                SyntaxTrees.named(call, "apply")
+                        .map(app -> SyntaxTrees.text(app).map(name -> name.substring(name.indexOf('/') + 1)))
+                        .ifPresent(app -> calls.add(new Call(Optional.empty(), app)));
+            }
+        }
+
+        private static Optional<String> namespace(MethodCallExpression call) {
+            boolean allNamed = SyntaxTrees.plainArguments(call).stream()
+                    .allMatch(argument -> argument instanceof MapExpression map
+                            && map.getMapEntryExpressions().stream()
+                                    .allMatch(entry -> SyntaxTrees.text(entry.getKeyExpression())
+                                            .isPresent()));
+            return allNamed && SyntaxTrees.named(call, "namespace").isEmpty()
+                    ? Optional.of("default")
+                    : literal(call, "namespace");
+        }
+
+        private static Optional<String> literal(MethodCallExpression call, String name) {
+            return SyntaxTrees.named(call, name).flatMap(SyntaxTrees::text);
+        }
+    }
+}

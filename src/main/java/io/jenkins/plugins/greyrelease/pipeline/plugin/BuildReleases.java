@@ -1,0 +1,38 @@
+package io.jenkins.plugins.greyrelease.pipeline.plugin;
+
+import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
+import io.jenkins.plugins.greyrelease.step.RunReleases;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseRun;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The releases that the steps of one build have started, without rollbacks. Used on the pipeline's thread only. */
+final class BuildReleases {
+    private final List<ReleaseRun> runs = new ArrayList<>();
+
+    static BuildReleases of(StepContext context) {
+        return context.build().shared(BuildReleases.class, BuildReleases::new);
+    }
+
+    void add(ReleaseRun run) {
+        runs.add(run);
+    }
+
+    /** What the build has released of an app, as seen by the step with this context. */
+    RunReleases seenBy(StepContext context, String namespace, String app) {
+        List<ReleaseRun> ofApp = runs.stream()
+                .filter(run -> run.spec().namespace().equals(namespace)
+                        && run.spec().app().equals(app))
+                .toList();
+        return new RunReleases(
+                context.isFailing() && (!ofApp.isEmpty() || context.mayRelease(namespace, app)),
+                ofApp.stream()
+                        .filter(run ->
+                                run.release() != null && !run.release().id().isEmpty())
+                        .map(run -> new RunReleases.Started(
+                                run.release().id(),
+                                run.spec().clusters(),
+                                !run.release().result().isDone()))
+                        .toList());
+    }
+}

@@ -1,0 +1,123 @@
+package io.jenkins.plugins.greyrelease.release.version;
+
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
+import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
+import io.jenkins.plugins.greyrelease.release.state.AppRecord;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseBeginning;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.version.RevisionHistory.Revision;
+import java.util.Optional;
+
+/** What releases have done to an app in one cluster, from its Deployment, its ReplicaSets and its record. Pure. */
+public record ClusterHistory(Deployment stable, RevisionHistory revisions, AppRecord record) {
+
+    /** What is left of one release in a cluster. */
+    sealed interface Remains {
+        /** The release is in place, or in progress; undoing it restores this revision. */
+        record InPlace(Revision before) implements Remains {}
+
+        /** There is nothing to undo, for this reason. */
+        record Gone(String reason) implements Remains {}
+
+        /** The release may be in place, but the version before it cannot be determined. */
+        record Unknown(String reason) implements Remains {}
+    }
+
+    /** The name of the cluster. */
+    public String cluster() {
+        return revisions.cluster();
+    }
+
+    /** The id of the release that is in progress here; empty if there is none. */
+    String inProgress() {
+        return Workloads.label(stable, ReleaseLabels.RELEASE);
+    }
+
+    /** Whether the record has the last line of this release. */
+    boolean hasEnded(String release) {
+        return record.of(release).stream().anyMatch(line -> line.is(Kind.ENDED));
+    }
+
+    /** What is left of a release; empty if it never changed this cluster. */
+    Optional<Remains> remainsOf(String release) {
+        if (inProgress().equals(release)) {
+            // While a finished cluster is being reverted, the labels describe the way back.
+            boolean reverts = "revert".equals(Workloads.label(stable, ReleaseLabels.MODE));
+            return Optional.of(restoring(
+                    withHash(Workloads.label(stable, reverts ? ReleaseLabels.TARGET : ReleaseLabels.ORIGIN))));
+        }
+        if (rolledBack(release)) {
+            return Optional.of(new Remains.Gone("has already been rolled back"));
+        }
+        Optional<ReleaseBeginning> start = record.of(release).stream()
+                .flatMap(line -> ReleaseBeginning.in(line).stream())
+                .findFirst();
+        if (start.isEmpty()) {
+            return firstRevisionOf(release)
+                    .map(created -> created.hasPodsOf(revisions.now().template())
+                            ? new Remains.Unknown("the record does not show which version ran before it")
+                            : replaced());
+        }
+        return Optional.of(successor(release).orElseGet(() -> remains(release, start.get())));
+    }
+
+    private Remains remains(String release, ReleaseBeginning start) {
+        // Older records have no hashes. There, the name of the ReplicaSet identifies the release.
+        boolean hashes = !start.fromTemplate().isEmpty();
+        Optional<Revision> brought = hashes ? withHash(start.toTemplate()) : firstRevisionOf(release);
+        if (brought.filter(each -> each.hasPodsOf(revisions.now().template())).isEmpty()) {
+            return replaced();
+        }
+        Optional<Revision> before = hashes
+                ? withHash(start.fromTemplate())
+                : revisions.before().stream()
+                        .filter(each -> each.number() < brought.get().number())
+                        .findFirst()
+                        .filter(each -> PodImages.of(each.template()).containsAll(start.from()));
+        return before.filter(revisions.now()::equals).isPresent() ? replaced() : restoring(before);
+    }
+
+    private Remains replaced() {
+        return new Remains.Gone("is no longer in place: the cluster runs "
+                + String.join(", ", PodImages.of(revisions.now().template())));
+    }
+
+    private static Remains restoring(Optional<Revision> before) {
+        return before.<Remains>map(Remains.InPlace::new)
+                .orElseGet(() -> new Remains.Unknown("the Deployment's history no longer has the version before it"));
+    }
+
+    /** The first later release that changed this cluster and did not roll itself back. */
+    private Optional<Remains> successor(String release) {
+        return record.events().stream()
+                .dropWhile(line -> !line.release().equals(release))
+                .filter(line -> !line.release().equals(release))
+                .flatMap(line -> ReleaseBeginning.in(line).stream()
+                        .filter(start -> !rolledBack(line.release()))
+                        .<Remains>map(start ->
+                                new Remains.Gone((start.back() ? "has already been rolled back" : "has been replaced")
+                                        + " by release " + line.release())))
+                .findFirst();
+    }
+
+    private boolean rolledBack(String release) {
+        return record.of(release).stream()
+                .anyMatch(line -> line.is(Kind.ENDED)
+                        && line.text().startsWith("release " + release + ": " + Outcome.ROLLED_BACK));
+    }
+
+    private Optional<Revision> firstRevisionOf(String release) {
+        return revisions.all().filter(each -> each.release().equals(release)).reduce((newer, older) -> older);
+    }
+
+    private Optional<Revision> withHash(String hash) {
+        return revisions
+                .all()
+                .filter(each -> TemplateHash.is(hash, each.template()))
+                .findFirst();
+    }
+}

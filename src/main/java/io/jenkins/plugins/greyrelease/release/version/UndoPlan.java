@@ -1,0 +1,145 @@
+package io.jenkins.plugins.greyrelease.release.version;
+
+import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.release.RollbackTarget;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.version.ClusterHistory.Remains;
+import io.jenkins.plugins.greyrelease.release.version.RevisionHistory.Revision;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How to undo particular releases. Pure.
+ *
+ * <p>A cluster is changed only if the last of these releases that changed it is still in place and no other release is
+ * in progress for it. It then returns to exactly the pod template that it had before that release.
+ *
+ * @param clusters those to change, in the given order
+ * @param version selects the template to restore in each of them; empty if there are none
+ * @param interrupts whether one of the releases is still in progress, and must be rolled back first
+ * @param skipped a sentence for each release that is left alone in some clusters
+ * @param problems why the releases cannot be undone
+ */
+public record UndoPlan(
+        List<Target> clusters,
+        Optional<RollbackTarget> version,
+        boolean interrupts,
+        List<String> skipped,
+        List<String> problems) {
+
+    public UndoPlan {
+        clusters = List.copyOf(clusters);
+        skipped = List.copyOf(skipped);
+        problems = List.copyOf(problems);
+    }
+
+    /**
+     * A cluster to change.
+     *
+     * @param release the release to undo there
+     * @param before the revision to restore
+     */
+    public record Target(ClusterHistory history, String release, Revision before) {
+
+        /** The name of the cluster. */
+        public String cluster() {
+            return history.cluster();
+        }
+
+        /** Whether the cluster still has the template that the plan was made for, or already the one to restore. */
+        public boolean expects(String templateHash) {
+            return Stream.of(history.revisions().now(), before)
+                    .anyMatch(each -> TemplateHash.is(templateHash, each.template()));
+        }
+    }
+
+    /** @param releases ids, oldest first */
+    public static UndoPlan of(List<String> releases, List<ClusterHistory> fleet) {
+        List<Target> targets = new ArrayList<>();
+        Map<String, List<String>> skipped = new LinkedHashMap<>();
+        List<String> problems = new ArrayList<>();
+        for (ClusterHistory here : fleet) {
+            Optional<String> last = releases.stream()
+                    .filter(id -> here.remainsOf(id).isPresent())
+                    .reduce((older, newer) -> newer);
+            if (last.isEmpty()) {
+                continue;
+            }
+            String release = last.get();
+            Remains remains = otherRelease(here, fleet, releases)
+                    .<Remains>map(other -> new Remains.Gone("is being replaced by release " + other))
+                    .orElseGet(() -> here.remainsOf(release).orElseThrow());
+            if (remains instanceof Remains.InPlace inPlace) {
+                targets.add(new Target(here, release, inPlace.before()));
+            } else if (remains instanceof Remains.Gone gone) {
+                skipped.computeIfAbsent("release " + release + " " + gone.reason(), text -> new ArrayList<>())
+                        .add(here.cluster());
+            } else if (remains instanceof Remains.Unknown unknown) {
+                problems.add(
+                        "cluster " + here.cluster() + ": cannot undo release " + release + ": " + unknown.reason());
+            }
+        }
+        Optional<RollbackTarget> version = version(targets);
+        if (version.isEmpty() && !targets.isEmpty()) {
+            problems.add("the clusters ran different versions before, and one rollback restores one version: "
+                    + targets.stream()
+                            .map(each -> each.cluster() + " ran "
+                                    + String.join(
+                                            ", ", PodImages.of(each.before().template())))
+                            .collect(Collectors.joining("; ")));
+        }
+        return new UndoPlan(
+                targets,
+                version,
+                targets.stream().anyMatch(each -> !each.history().inProgress().isEmpty()),
+                skipped.entrySet().stream()
+                        .map(each -> each.getKey() + " (" + String.join(", ", each.getValue()) + ")")
+                        .toList(),
+                problems);
+    }
+
+    /** A release that is in progress in this cluster, or in another one and has yet to reach this one. */
+    private static Optional<String> otherRelease(ClusterHistory here, List<ClusterHistory> fleet, List<String> own) {
+        return fleet.stream()
+                .filter(each -> !each.inProgress().isEmpty() && !own.contains(each.inProgress()))
+                .filter(each -> each.cluster().equals(here.cluster())
+                        || each.record().clusters().contains(here.cluster())
+                                && !each.record().of(each.inProgress()).isEmpty()
+                                && !here.hasEnded(each.inProgress()))
+                .map(ClusterHistory::inProgress)
+                .findFirst();
+    }
+
+    /**
+     * The one version that all clusters ran before. Its images identify it if they select the right template in every
+     * cluster; otherwise hashes do.
+     */
+    private static Optional<RollbackTarget> version(List<Target> targets) {
+        if (targets.isEmpty()) {
+            return Optional.empty();
+        }
+        AppVersions versions = new AppVersions(
+                targets.stream().map(each -> each.history().revisions()).toList());
+        if (targets.stream().map(each -> versions.key(each.before())).distinct().count() > 1) {
+            return Optional.empty();
+        }
+        List<String> images = versions.images(targets.get(0).before());
+        List<String> hashes = targets.stream()
+                .map(each -> TemplateHash.of(each.before().template()))
+                .distinct()
+                .sorted()
+                .toList();
+        return Stream.of(RollbackTarget.of(images), new RollbackTarget(images, hashes))
+                .filter(version -> targets.stream().allMatch(each -> each.history()
+                        .revisions()
+                        .template(version)
+                        .filter(found -> TemplateHash.same(found, each.before().template()))
+                        .isPresent()))
+                .findFirst();
+    }
+}

@@ -1,0 +1,253 @@
+package io.jenkins.plugins.greyrelease.step.release;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
+import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
+import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
+import io.jenkins.plugins.greyrelease.release.RollbackTarget;
+import io.jenkins.plugins.greyrelease.release.snapshot.PreflightObjects;
+import io.jenkins.plugins.greyrelease.release.state.AppRecord;
+import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
+import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.version.ClusterHistory;
+import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
+import io.jenkins.plugins.greyrelease.release.version.UndoPlan;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
+import io.jenkins.plugins.greyrelease.step.RunReleases.Started;
+import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepOutcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * Prepares a rollback that undoes particular releases: the one in {@code release}, or those of a failing run. Only
+ * reads the clusters; {@link UndoPlan} decides.
+ */
+final class ReleaseUndo {
+    /** The name under which the host stores the decision. */
+    private static final String KEPT = "undo";
+
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+
+    private final StepEnvironment host;
+    private final RollbackArgs args;
+    private final List<String> ids;
+    private final List<Started> own;
+
+    /** @param started the run's releases of the app */
+    ReleaseUndo(StepEnvironment host, RollbackArgs args, List<Started> started) {
+        this.host = host;
+        this.args = args;
+        this.ids = args.release()
+                .map(id -> id.isEmpty() ? List.<String>of() : List.of(id))
+                .orElseGet(() -> started.stream().map(Started::id).toList());
+        this.own = started.stream().filter(each -> ids.contains(each.id())).toList();
+    }
+
+    /** The decision, stored so that the same rollback continues after a restart, when the clusters look different. */
+    record Decision(List<String> clusters, List<String> without, RollbackTarget version) {
+
+        ReleaseSpec spec(RollbackArgs args) {
+            return args.spec(clusters)
+                    .in(clusters)
+                    .without(without)
+                    .with(new Change.Earlier(Optional.empty(), Optional.of(version)));
+        }
+
+        String write() {
+            return ManifestJson.MAPPER.valueToTree(this).toString();
+        }
+
+        static Decision read(String json) {
+            try {
+                return ManifestJson.MAPPER.readValue(json, Decision.class);
+            } catch (JsonProcessingException e) {
+                throw new IllegalStateException("the stored rollback cannot be read: " + e.getOriginalMessage(), e);
+            }
+        }
+    }
+
+    /** One cluster's response; both are empty if the cluster does not have the app. */
+    private record Reading(String cluster, Optional<ClusterHistory> history, Optional<KubeException> failure) {}
+
+    /** Fails with a {@link RefusedException} if the releases may be in place but cannot be undone. */
+    CompletableFuture<ReleaseRun> run() {
+        Optional<ReleaseSpec> kept =
+                host.kept(KEPT).map(json -> Decision.read(json).spec(args));
+        if (kept.isPresent() && host.hasBegunRelease()) {
+            return CompletableFuture.completedFuture(new ReleaseRun(host, kept.get(), false, IfBusy.REFUSE));
+        }
+        return ClusterChoice.running(host.fleet(), args.clusters(), args.namespace(), args.app())
+                .thenApply(members ->
+                        args.spec(members.stream().map(FleetMember::name).toList()))
+                .thenCompose(asked -> read(asked).thenCompose(readings -> kept.filter(spec -> isLocked(spec, readings))
+                        .map(spec ->
+                                CompletableFuture.completedFuture(new ReleaseRun(host, spec, false, IfBusy.REFUSE)))
+                        .orElseGet(() -> decide(asked, readings))));
+    }
+
+    /** Whether the stored rollback locked a cluster before its process could note that it had started. */
+    private static boolean isLocked(ReleaseSpec spec, List<Reading> readings) {
+        return histories(readings).stream()
+                .map(each -> Workloads.label(each.stable(), ReleaseLabels.PLAN))
+                .anyMatch(plan -> PlanBinding.named(plan, spec).isPresent());
+    }
+
+    private CompletableFuture<ReleaseRun> decide(ReleaseSpec asked, List<Reading> readings) {
+        own.stream().filter(Started::running).findFirst().ifPresent(each -> {
+            throw new RefusedException("cannot undo release " + each.id() + " of " + args.app()
+                    + " while its step is still running. Let its block fail, or call rollback after the step");
+        });
+        UndoPlan plan = UndoPlan.of(ids, histories(readings));
+        if (!plan.problems().isEmpty()) {
+            throw new RefusedException(
+                    String.join("\n", plan.problems())
+                            + "\nNothing was changed. Roll the clusters back separately with 'clusters', or name the version with 'to' (grey run: --earlier IMAGE)");
+        }
+        List<Reading> unread =
+                readings.stream().filter(each -> each.failure().isPresent()).toList();
+        if (plan.clusters().isEmpty()) {
+            return CompletableFuture.completedFuture(
+                    unread.isEmpty()
+                            ? ReleaseRun.unchanged(host, asked, StepOutcome.Status.SUCCESS, nothing(plan))
+                            : ReleaseRun.unchanged(host, asked, StepOutcome.Status.OPEN, undetermined(unread)));
+        }
+        plan.skipped().forEach(line -> host.log("not rolled back: " + line));
+        plan.clusters()
+                .forEach(each -> host.log("[" + each.cluster() + "] undoing release " + each.release() + ": back to "
+                        + String.join(", ", PodImages.of(each.before().template()))));
+        Decision decision = decision(asked, plan, unread);
+        // Only the release to undo is ever superseded: another one is not this step's to roll back.
+        ReleaseRun run = new ReleaseRun(
+                        host, decision.spec(args), false, plan.interrupts() ? IfBusy.SUPERSEDE : IfBusy.REFUSE)
+                .undoing(plan.clusters());
+        return host.keep(KEPT, decision.write()).thenApply(stored -> run);
+    }
+
+    /** A cluster of the release that cannot be read is left out, as in any rollback, and is reported. */
+    private Decision decision(ReleaseSpec asked, UndoPlan plan, List<Reading> unread) {
+        Set<String> ofRelease = new HashSet<>();
+        own.forEach(each -> ofRelease.addAll(each.clusters()));
+        plan.clusters().forEach(each -> ofRelease.addAll(each.history().record().clusters()));
+        List<String> without = new ArrayList<>(asked.without());
+        for (Reading each : unread) {
+            host.log("WARNING: " + each.cluster() + " is not rolled back: "
+                    + each.failure().orElseThrow().getMessage());
+            if (ofRelease.contains(each.cluster())) {
+                without.add(each.cluster());
+            }
+        }
+        List<String> changed =
+                plan.clusters().stream().map(UndoPlan.Target::cluster).toList();
+        return new Decision(
+                asked.clusters().stream()
+                        .filter(name -> changed.contains(name) || without.contains(name))
+                        .toList(),
+                without,
+                plan.version().orElseThrow());
+    }
+
+    /**
+     * The message for a rollback that has nothing to do.
+     *
+     * @throws RefusedException if the release is unknown
+     */
+    private String nothing(UndoPlan plan) {
+        String app = args.namespace() + "/" + args.app();
+        String reason;
+        if (ids.isEmpty()) {
+            reason = args.release().isPresent()
+                    ? "'release' is empty, so there is no release of " + app + " to undo"
+                    : "this run is failing and has not released " + app;
+        } else if (!plan.skipped().isEmpty()) {
+            reason = String.join("; ", plan.skipped());
+        } else if (!own.isEmpty()) {
+            reason = "release " + String.join(", ", ids) + " did not change " + app + " in the selected clusters";
+        } else {
+            throw new RefusedException("no selected cluster has a record of release " + ids.get(0) + " of " + app
+                    + ". Check the id with: grey history --app " + app);
+        }
+        return "nothing to roll back: " + reason
+                + ". To roll back anyway, name the version with 'to' (grey run: --earlier IMAGE)";
+    }
+
+    private String undetermined(List<Reading> unread) {
+        return "cannot determine whether release " + String.join(", ", ids) + " of " + args.app() + " is in place: "
+                + unread.stream()
+                        .map(each -> each.failure().orElseThrow().getMessage())
+                        .collect(Collectors.joining("; "))
+                + ". Nothing was changed. Try again, or leave the cluster out with 'without'";
+    }
+
+    /** Reads the clusters that the releases may have changed. */
+    private CompletableFuture<List<Reading>> read(ReleaseSpec asked) {
+        boolean known = own.size() == ids.size();
+        List<FleetMember> members = asked.inThoseLeft().clusters().stream()
+                .filter(name ->
+                        !known || own.stream().anyMatch(each -> each.clusters().contains(name)))
+                .flatMap(name -> host.fleet().member(name).stream())
+                .toList();
+        return Futures.all(ClusterChoice.allowing(members, args.namespace()).stream()
+                .map(member -> read(member).thenCompose(first -> retried(member, first)))
+                .toList());
+    }
+
+    private CompletableFuture<Reading> retried(FleetMember member, Reading first) {
+        if (first.failure().isEmpty()) {
+            return CompletableFuture.completedFuture(first);
+        }
+        if (!first.failure().get().passing()) {
+            throw new RefusedException(first.failure().get().getMessage());
+        }
+        CompletableFuture<Void> delay = new CompletableFuture<>();
+        host.scheduler().after(RETRY_DELAY, () -> delay.complete(null));
+        return delay.thenCompose(over -> read(member));
+    }
+
+    private CompletableFuture<Reading> read(FleetMember member) {
+        String name = member.name();
+        return KubeCalls.find(member.cluster(), Kind.DEPLOYMENT, args.namespace(), args.app())
+                .thenCompose(
+                        stable -> stable.map(found -> history(member, found).thenApply(Optional::of))
+                                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())))
+                .handle((history, failure) -> failure == null
+                        ? new Reading(name, history, Optional.empty())
+                        : new Reading(
+                                name,
+                                Optional.empty(),
+                                Optional.of(KubeCalls.cause(name, "read the history of " + args.app(), failure))));
+    }
+
+    private CompletableFuture<ClusterHistory> history(FleetMember member, Deployment stable) {
+        Cluster cluster = member.cluster();
+        return cluster.list(Kind.REPLICA_SET, args.namespace(), Selector.EVERYTHING)
+                .thenCombine(
+                        KubeCalls.find(cluster, Kind.CONFIG_MAP, args.namespace(), ReleaseLabels.own(args.app())),
+                        (sets, record) -> new ClusterHistory(
+                                stable,
+                                RevisionHistory.of(member.name(), stable, PreflightObjects.owned(stable, sets.items())),
+                                record.map(AppRecord::of).orElse(AppRecord.NONE)));
+    }
+
+    private static List<ClusterHistory> histories(List<Reading> readings) {
+        return readings.stream().flatMap(each -> each.history().stream()).toList();
+    }
+}
