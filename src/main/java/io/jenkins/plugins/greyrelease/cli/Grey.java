@@ -1,8 +1,10 @@
 package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.bench.BenchCommand;
+import io.jenkins.plugins.greyrelease.cli.option.Connections;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
+import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.PlainOutput;
 import io.jenkins.plugins.greyrelease.cli.option.ProxyUser;
 import java.io.PrintWriter;
@@ -107,10 +109,29 @@ public final class Grey implements Runnable {
      * @return one of {@link ExitCodes}
      */
     public static int run(PrintWriter out, PrintWriter err, String... args) {
+        return run(Connections.Factory.LIVE, out, err, args);
+    }
+
+    /** The names of all subcommands, including the hidden ones. */
+    static List<String> commandNames() {
+        return COMMANDS.stream()
+                .map(each -> each.getAnnotation(Command.class).name())
+                .toList();
+    }
+
+    /** Runs the command with the given clock and clients. */
+    static int run(Connections.Factory connections, PrintWriter out, PrintWriter err, String... args) {
         // picocli would start Groovy, only to find no closure in a field
         System.setProperty("picocli.disable.closures", "true");
         Grey grey = new Grey();
-        CommandLine command = new CommandLine(grey);
+        CommandLine command = new CommandLine(grey, new CommandLine.IFactory() {
+            @Override
+            public <K> K create(Class<K> type) throws Exception {
+                return type == FleetOptions.class
+                        ? type.cast(new FleetOptions(connections))
+                        : CommandLine.defaultFactory().create(type);
+            }
+        });
         PrintWriter said = new PlainOutput(err);
         String[] routed = LivePlanCommand.routed(args);
         concerned(routed).forEach(command::addSubcommand);

@@ -1,16 +1,16 @@
 package io.jenkins.plugins.greyrelease.cli;
 
+import io.jenkins.plugins.greyrelease.cli.option.Connections;
 import io.jenkins.plugins.greyrelease.cli.option.CtrlC;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
-import io.jenkins.plugins.greyrelease.kube.client.KubernetesFleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.release.proxy.RulesFollower;
 import io.jenkins.plugins.greyrelease.release.proxy.RulesServer;
-import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
+import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -93,16 +93,15 @@ final class TrafficCommand implements Callable<Integer> {
                                             .toList()));
         }
         PrintWriter err = spec.commandLine().getErr();
-        try (LiveScheduler scheduler = new LiveScheduler(THREADS, failure -> err.println("grey: " + failure));
-                KubernetesFleet fleet = clusters.open(checked, scheduler)) {
-            FleetMember member = fleet.fleet().members().get(0);
+        try (Connections connections = clusters.connect(checked, THREADS, failure -> err.println("grey: " + failure))) {
+            FleetMember member = connections.fleet().members().get(0);
             var place = new RulesFollower.Place(member.cluster(), which.group("namespace"), which.group("name"));
-            follow(place, scheduler, address);
+            follow(place, connections.scheduler(), address);
             return ExitCodes.OK;
         }
     }
 
-    private void follow(RulesFollower.Place place, LiveScheduler scheduler, Optional<InetSocketAddress> address)
+    private void follow(RulesFollower.Place place, Scheduler scheduler, Optional<InetSocketAddress> address)
             throws IOException {
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();

@@ -1,12 +1,12 @@
 package io.jenkins.plugins.greyrelease.cli.live;
 
+import io.jenkins.plugins.greyrelease.cli.option.Connections;
 import io.jenkins.plugins.greyrelease.cli.option.CtrlC;
 import io.jenkins.plugins.greyrelease.cli.option.ExtensionJars;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.gitlab.Commits;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.jira.Tickets;
-import io.jenkins.plugins.greyrelease.kube.client.KubernetesFleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.notify.Destination;
@@ -17,10 +17,10 @@ import io.jenkins.plugins.greyrelease.release.fleet.ReleaseEngine;
 import io.jenkins.plugins.greyrelease.release.preflight.ReleaseForecast;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
-import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import io.jenkins.plugins.greyrelease.runtime.ProcessLock;
 import io.jenkins.plugins.greyrelease.runtime.ProcessProof;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
+import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.RunNotifier;
 import io.jenkins.plugins.greyrelease.step.RunRef;
@@ -45,10 +45,7 @@ import java.util.function.Consumer;
 public final class LiveSession implements AutoCloseable {
     private static final int LAST_WORDS_SECONDS = 10;
 
-    private final LiveScheduler scheduler;
-    private final KubernetesFleet clusters;
-    private final ExternalServices services;
-    private final Registries registries;
+    private final Connections connections;
     private final RunNotifier news;
     private final PrintWriter err;
     private final Ids ids = new RandomIds();
@@ -57,17 +54,8 @@ public final class LiveSession implements AutoCloseable {
     private final String person;
     private Optional<ProcessLock> lock;
 
-    private LiveSession(
-            LiveScheduler scheduler,
-            KubernetesFleet clusters,
-            ExternalServices services,
-            Registries registries,
-            RunNotifier news,
-            PrintWriter err) {
-        this.scheduler = scheduler;
-        this.clusters = clusters;
-        this.services = services;
-        this.registries = registries;
+    private LiveSession(Connections connections, RunNotifier news, PrintWriter err) {
+        this.connections = connections;
         this.news = news;
         this.err = err;
         this.person = System.getProperty("user.name", "somebody");
@@ -80,12 +68,13 @@ public final class LiveSession implements AutoCloseable {
      */
     public static LiveSession open(FleetOptions options, PrintWriter err) throws IOException {
         FleetSpec spec = options.spec();
-        LiveScheduler scheduler = new LiveScheduler(2, failure -> {
+        Connections connections = options.connect(spec, 2, failure -> {
             err.println("grey: a mistake in grey itself: " + failure);
             failure.printStackTrace(err);
             err.flush();
         });
-        ExternalServices services = options.services(spec, scheduler);
+        Scheduler scheduler = connections.scheduler();
+        ExternalServices services = connections.services();
         List<Destination> destinations = options.destinations(spec, scheduler);
         Consumer<String> log = line -> {
             err.println("grey: " + line);
@@ -96,12 +85,11 @@ public final class LiveSession implements AutoCloseable {
                 new Tickets(services::jira, scheduler, LinkStore.none(), (run, line) -> log.accept(line), run -> false),
                 new Commits(
                         services::gitlab, scheduler, LinkStore.none(), (run, line) -> log.accept(line), run -> false));
-        return new LiveSession(
-                scheduler, options.open(spec, scheduler), services, options.registries(spec, scheduler), news, err);
+        return new LiveSession(connections, news, err);
     }
 
     public Fleet fleet() {
-        return clusters.fleet();
+        return connections.fleet();
     }
 
     /** What this command does; another one is another run. */
@@ -111,7 +99,7 @@ public final class LiveSession implements AutoCloseable {
 
     /** The other systems of the fleet. */
     public ExternalServices services() {
-        return services;
+        return connections.services();
     }
 
     /** Who hears what happens. */
@@ -146,11 +134,11 @@ public final class LiveSession implements AutoCloseable {
 
     /** The registries of the fleet. */
     public Registries registries() {
-        return registries;
+        return connections.registries();
     }
 
-    public LiveScheduler scheduler() {
-        return scheduler;
+    public Scheduler scheduler() {
+        return connections.scheduler();
     }
 
     public Ids ids() {
@@ -172,7 +160,7 @@ public final class LiveSession implements AutoCloseable {
         return new ReleaseEngine(
                         this::fleet,
                         this::registries,
-                        scheduler,
+                        scheduler(),
                         ids,
                         ExtensionJars.installed(),
                         "grey/" + person + "@" + host())
@@ -192,7 +180,7 @@ public final class LiveSession implements AutoCloseable {
 
     /** What would come of a release that begins now. */
     public CompletableFuture<ReleaseForecast> forecast(ReleaseSpec wanted) {
-        return ReleaseForecast.of(fleet(), registries(), wanted, scheduler, ids, ExtensionJars.installed());
+        return ReleaseForecast.of(fleet(), registries(), wanted, scheduler(), ids, ExtensionJars.installed());
     }
 
     private static String host() {
@@ -223,8 +211,7 @@ public final class LiveSession implements AutoCloseable {
             err.println("grey: some notifications could not be sent");
             err.flush();
         }
-        clusters.close();
-        scheduler.close();
+        connections.close();
         ctrlC.close();
         letGo();
     }

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -86,7 +87,26 @@ public final class FleetOptions {
             description = "Of these clusters some, in this order, such as gd9-a,stage:prod (default: all).")
     private List<String> clusters = List.of();
 
+    private final Connections.Factory connections;
     private boolean confirm;
+
+    /** Options for the real systems. */
+    public FleetOptions() {
+        this(Connections.Factory.LIVE);
+    }
+
+    public FleetOptions(Connections.Factory connections) {
+        this.connections = connections;
+    }
+
+    /**
+     * Connects to the systems of a fleet. The caller closes the result.
+     *
+     * @param onError receives exceptions that tasks of the scheduler throw
+     */
+    public Connections connect(FleetSpec checked, int threads, Consumer<Throwable> onError) {
+        return connections.open(this, checked, threads, onError);
+    }
 
     /** Whether the fleet, as last read, wants a question before a release. */
     public boolean confirms() {
