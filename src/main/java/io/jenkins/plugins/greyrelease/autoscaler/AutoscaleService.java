@@ -72,7 +72,7 @@ public final class AutoscaleService {
     }
 
     /** A line for each app and cluster: what would be done now. Changes nothing, needs no lease, and never fails. */
-    public CompletableFuture<List<String>> preview() {
+    public CompletableFuture<List<ScalingPreview>> preview() {
         return Futures.all(autoscalers.stream().map(Autoscaler::preview).toList());
     }
 }

@@ -81,7 +81,7 @@ final class Autoscaler {
     }
 
     /** What would be done now, in words, without a lease; changes nothing, and never fails. */
-    CompletableFuture<String> preview() {
+    CompletableFuture<ScalingPreview> preview() {
         return reader.look()
                 .thenCompose(objects -> objects.obstacle()
                         .map(CompletableFuture::completedFuture)
@@ -92,7 +92,10 @@ final class Autoscaler {
                                         new ScalingHistory(Optional.empty(), Optional.empty()),
                                         around.scheduler().elapsed())
                                 .says())))
-                .handle((says, failure) -> line(failure == null ? says : Causes.words(failure)));
+                .handle((says, failure) -> new ScalingPreview(
+                        app.key(),
+                        line(failure == null ? says : Causes.words(failure)),
+                        Optional.ofNullable(failure).map(Causes::of)));
     }
 
     private void lead() {

@@ -3,21 +3,25 @@ package io.jenkins.plugins.greyrelease.cli;
 import io.jenkins.plugins.greyrelease.autoscaler.AutoscaleConfig;
 import io.jenkins.plugins.greyrelease.autoscaler.AutoscaleService;
 import io.jenkins.plugins.greyrelease.autoscaler.MetricQueries;
+import io.jenkins.plugins.greyrelease.autoscaler.ScalingPreview;
+import io.jenkins.plugins.greyrelease.cli.option.Connections;
 import io.jenkins.plugins.greyrelease.cli.option.CtrlC;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
-import io.jenkins.plugins.greyrelease.kube.client.KubernetesFleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
-import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
+import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -61,11 +65,11 @@ final class AutoscaleCommand implements Callable<Integer> {
         FleetSpec checked = clusters.spec();
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        try (LiveScheduler scheduler = new LiveScheduler(THREADS, failure -> err.println("grey: " + failure));
-                KubernetesFleet fleet = clusters.open(checked, scheduler)) {
+        try (Connections connections = clusters.connect(checked, THREADS, failure -> err.println("grey: " + failure))) {
+            Scheduler scheduler = connections.scheduler();
             AutoscaleService service = new AutoscaleService(
                     config,
-                    fleet.fleet(),
+                    connections.fleet(),
                     scheduler,
                     new RandomIds(),
                     MetricQueries.ofPrometheus(),
@@ -73,12 +77,27 @@ final class AutoscaleCommand implements Callable<Integer> {
                             DateTimeFormatter.ISO_INSTANT.format(scheduler.now().truncatedTo(ChronoUnit.SECONDS)) + " "
                                     + line));
             if (dryRun) {
-                service.preview().join().forEach(out::println);
-                return ExitCodes.OK;
+                List<ScalingPreview> previews = service.preview().join();
+                previews.forEach(each -> out.println(each.line()));
+                return code(previews);
             }
             untilStopped(service);
             return ExitCodes.OK;
         }
+    }
+
+    /** An app need not run in every cluster, but an app that runs in none is an error in the file. */
+    private static int code(List<ScalingPreview> previews) {
+        List<Throwable> failures = previews.stream()
+                .filter(each -> !each.isMissing())
+                .flatMap(each -> each.failure().stream())
+                .toList();
+        if (!failures.isEmpty()) {
+            return ExitCodes.of(StepOutcome.Status.of(failures, StepOutcome.Status.FAILURE));
+        }
+        boolean hasUnknownApp = previews.stream().collect(Collectors.groupingBy(ScalingPreview::app)).values().stream()
+                .anyMatch(clusters -> clusters.stream().allMatch(ScalingPreview::isMissing));
+        return hasUnknownApp ? ExitCodes.BAD_INPUT : ExitCodes.OK;
     }
 
     /** A signal gives the leases up before the process ends, so that another one need not wait for them. */

@@ -2,10 +2,8 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.live.CommandTask;
 import io.jenkins.plugins.greyrelease.cli.option.CheckOptions;
-import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TaskOptions;
-import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
 import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceSpec;
 import java.io.IOException;
@@ -60,7 +58,6 @@ final class CapacityCommand implements Callable<Integer> {
             return new TerminalRelease(spec, clusters, check, begin)
                     .run(args.canaryBatch().get());
         }
-        StepOutcome outcome = CommandTask.run(spec, clusters, args);
-        return outcome.status() == StepOutcome.Status.UNSTABLE ? ExitCodes.OPEN : CommandTask.code(outcome);
+        return CommandTask.code(CommandTask.run(spec, clusters, args));
     }
 }

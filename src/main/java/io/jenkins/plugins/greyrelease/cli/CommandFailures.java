@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.UsageError;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
+import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -65,8 +66,8 @@ final class CommandFailures {
             cause.printStackTrace(err);
         }
         err.flush();
-        if (cause instanceof KubeException kube) {
-            return kube.unreachable() ? ExitCodes.OPEN : ExitCodes.FAILED;
+        if (cause instanceof KubeException || cause instanceof RefusedException) {
+            return ExitCodes.of(StepOutcome.Status.of(cause));
         }
         return words.isPresent() ? ExitCodes.BAD_INPUT : ExitCodes.BUG;
     }

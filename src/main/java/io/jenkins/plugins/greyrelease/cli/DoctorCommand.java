@@ -5,14 +5,17 @@ import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.KnownNames;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.Right;
 import io.jenkins.plugins.greyrelease.kube.Role;
+import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.client.ClusterCheck;
 import io.jenkins.plugins.greyrelease.kube.client.KubernetesFleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import io.jenkins.plugins.greyrelease.runtime.ProcessNames;
 import java.io.IOException;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -85,7 +89,12 @@ final class DoctorCommand implements Callable<Integer> {
                 all.put(each.name(), checkup);
                 Cluster cluster =
                         client.fleet().member(each.name()).orElseThrow().cluster();
-                modes.put(each.name(), checkup.thenCompose(good -> ModesAdvice.of(cluster, each, where)));
+                modes.put(
+                        each.name(),
+                        checkup.thenCompose(good -> ModesAdvice.of(cluster, each, where))
+                                .thenCombine(emptyNamespaces(cluster), (first, second) -> Stream.concat(
+                                                first.stream(), second.stream())
+                                        .toList()));
             }
             for (Map.Entry<String, CompletableFuture<ClusterCheck>> each : all.entrySet()) {
                 code = Math.max(code, told(each.getKey(), each.getValue(), out));
@@ -96,6 +105,19 @@ final class DoctorCommand implements Callable<Integer> {
             }
         }
         return code;
+    }
+
+    /** Permission checks pass for a misspelled namespace too, so point out the namespaces that have no app. */
+    private CompletableFuture<List<String>> emptyNamespaces(Cluster cluster) {
+        return Futures.all(namespaces.stream()
+                        .map(namespace -> cluster.list(Kind.DEPLOYMENT, namespace, Selector.EVERYTHING)
+                                // The check itself reports a missing permission or an unreachable cluster.
+                                .handle((found, failure) -> failure == null
+                                                && found.items().isEmpty()
+                                        ? List.of("namespace " + namespace + " has no Deployment; check its name")
+                                        : List.<String>of()))
+                        .toList())
+                .thenApply(notes -> notes.stream().flatMap(List::stream).toList());
     }
 
     private PrintWriter err() {
@@ -127,7 +149,7 @@ final class DoctorCommand implements Callable<Integer> {
             }
             // its message names the cluster already
             out.println("not ok  " + cause.getMessage().replaceFirst("^cluster ", ""));
-            return cause.status() == 0 ? ExitCodes.OPEN : ExitCodes.FAILED;
+            return cause.status() == 0 || cause.unreachable() ? ExitCodes.OPEN : ExitCodes.FAILED;
         }
         boolean good =
                 checkup.problems().isEmpty() && checkup.lacks().stream().noneMatch(lacks -> isWanted(lacks.role()));

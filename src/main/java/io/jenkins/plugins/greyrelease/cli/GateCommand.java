@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.option.AppOption;
+import io.jenkins.plugins.greyrelease.cli.option.Connections;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.GateOptions;
@@ -13,7 +14,8 @@ import io.jenkins.plugins.greyrelease.metric.MetricServers;
 import io.jenkins.plugins.greyrelease.metric.VersionMetrics;
 import io.jenkins.plugins.greyrelease.metric.VersionPodNames;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
-import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
+import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.gate.GateReplay;
 import io.jenkins.plugins.greyrelease.step.gate.MetricGateArgs;
 import io.jenkins.plugins.greyrelease.step.gate.MetricScopes;
@@ -89,18 +91,19 @@ final class GateCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         FleetSpec fleet = clusters.wholeFleet();
         FleetOptions.checkExtensions(fleet);
-        try (LiveScheduler scheduler = new LiveScheduler(2, failure -> failure.printStackTrace(err))) {
+        try (Connections connections = clusters.connect(fleet, 2, failure -> failure.printStackTrace(err))) {
+            Scheduler scheduler = connections.scheduler();
             Duration takes = Measurement.WARM_UP.plus(args.terms().measure());
             if (from.plus(takes).isAfter(scheduler.now())) {
                 throw bad("--replay: the gate takes " + Durations.shown(takes) + "; it would not be over yet after "
                         + from);
             }
-            List<VersionMetrics> places = places(fleet, servers(fleet, scheduler, args), args.requests(), pods);
+            List<VersionMetrics> places = places(fleet, servers(connections.services(), args), args.requests(), pods);
             GateReplay result = LiveSession.await(
                     GateReplay.of(args, places, from, scheduler, line -> err.println("grey: " + line)));
             out.println(result.verdict() + " after " + Durations.shown(result.after()) + ": " + result.words());
             out.println("leads to: " + result.leads());
-            return result.leads().equals("fail") ? ExitCodes.FAILED : ExitCodes.OK;
+            return result.leads().equals("continue") ? ExitCodes.OK : ExitCodes.FAILED;
         }
     }
 
@@ -127,9 +130,9 @@ final class GateCommand implements Callable<Integer> {
         return parts[0];
     }
 
-    private MetricServers servers(FleetSpec fleet, LiveScheduler scheduler, MetricGateArgs args) {
+    private MetricServers servers(ExternalServices services, MetricGateArgs args) {
         try {
-            return MetricServers.chosen(clusters.services(fleet, scheduler).metrics(), args.source(), args.requests());
+            return MetricServers.chosen(services.metrics(), args.source(), args.requests());
         } catch (IllegalStateException e) {
             throw bad(e.getMessage());
         }

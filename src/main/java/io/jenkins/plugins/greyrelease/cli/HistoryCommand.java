@@ -86,6 +86,9 @@ final class HistoryCommand implements Callable<Integer> {
         try (LiveSession session = LiveSession.open(clusters, err)) {
             Instant from = from(session.scheduler().now());
             ReleaseHistory history = LiveSession.await(ReleaseHistory.of(session.fleet(), only));
+            if (only.isPresent() && history.errors().isEmpty() && lines(history).isEmpty()) {
+                SimilarApp.requireKnown(session, only.get());
+            }
             ReleaseHistory shown = history.since(from);
             if (json) {
                 out.println(HistoryJson.of(shown));
@@ -94,11 +97,10 @@ final class HistoryCommand implements Callable<Integer> {
                 List<String> lines = lines(shown);
                 lines.forEach(line -> out.println(TextTables.wrapped(line, width, "      ")));
                 if (lines.isEmpty()) {
-                    String like = only.isEmpty() ? "" : SimilarApp.question(session, only.get());
-                    out.println("the clusters keep no release"
+                    out.println((history.errors().isEmpty() ? "the clusters" : "the reachable clusters")
+                            + " keep no release"
                             + only.map(key -> " of " + key.words()).orElse("")
-                            + (since == null ? "" : " since " + WHEN.format(from))
-                            + like);
+                            + (since == null ? "" : " since " + WHEN.format(from)));
                 }
             }
             out.flush();

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.live.CommandTask;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
+import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
 import io.jenkins.plugins.greyrelease.cli.option.AppOption;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
@@ -76,7 +77,7 @@ final class IsolateCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         if (list) {
             try (LiveSession session = LiveSession.open(clusters, err)) {
-                return list(LiveSession.await(IsolatedPod.in(session.fleet())), out, err);
+                return list(session, out, err);
             }
         }
         given.put("app", app.name());
@@ -85,16 +86,20 @@ final class IsolateCommand implements Callable<Integer> {
         return CommandTask.code(CommandTask.run(spec, clusters, args));
     }
 
-    private int list(Asked<List<IsolatedPod>> asked, PrintWriter out, PrintWriter err) {
+    private int list(LiveSession session, PrintWriter out, PrintWriter err) throws InterruptedException {
+        Asked<List<IsolatedPod>> asked = LiveSession.await(IsolatedPod.in(session.fleet()));
         List<IsolatedPod> pods = asked.answers().values().stream()
                 .flatMap(List::stream)
                 .filter(each -> !app.given()
                         || each.app().equals(app.name()) && each.namespace().equals(app.namespace()))
                 .toList();
+        if (pods.isEmpty() && app.given() && asked.errors().isEmpty()) {
+            SimilarApp.requireKnown(session, app.key());
+        }
         List<List<String>> rows = pods.stream().map(IsolateCommand::row).toList();
         out.print(TextTables.fitted(rows, Consoles.size().columns(), "      "));
         if (pods.isEmpty()) {
-            out.println("no pod is isolated");
+            out.println("no pod is isolated" + (asked.errors().isEmpty() ? "" : " in the reachable clusters"));
         }
         out.flush();
         asked.errors().forEach((cluster, why) -> err.println("grey: " + cluster + " is missing: " + why));

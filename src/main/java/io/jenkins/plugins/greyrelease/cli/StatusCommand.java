@@ -82,7 +82,8 @@ final class StatusCommand implements Callable<Integer> {
             out.flush();
             return code(first);
         } catch (InterruptedException e) {
-            return ExitCodes.OK;
+            // Ctrl-C is the normal end of --watch. Without it, 0 would claim that no release is in progress.
+            return watch ? ExitCodes.OK : ExitCodes.ABORTED;
         }
     }
 

@@ -68,6 +68,7 @@ final class VersionsCommand implements Callable<Integer> {
             if (only.isPresent() && !known.contains(only.get())) {
                 err.println("grey: no cluster" + (fleet.errors().isEmpty() ? "" : " that answers") + " has deployment "
                         + only.get().words() + SimilarApp.question(only.get(), known));
+                fleet.errors().forEach((cluster, why) -> err.println("grey: " + cluster + " is missing: " + why));
                 return fleet.errors().isEmpty() ? ExitCodes.BAD_INPUT : ExitCodes.OPEN;
             }
             List<AppVersions> apps = fleet.apps().stream()
@@ -78,13 +79,14 @@ final class VersionsCommand implements Callable<Integer> {
                 out.println(HistoryJson.of(apps, fleet));
             } else {
                 List<List<String>> rows = apps.stream()
-                        .flatMap(each -> rows(each, fleet.clusters().size()).stream())
+                        .flatMap(each -> rows(each, fleet).stream())
                         .toList();
                 out.print(TextTables.fitted(rows, Consoles.size().columns(), "      "));
                 if (only.isEmpty()) {
                     out.println(summary(fleet));
                 } else if (apps.isEmpty()) {
-                    out.println(only.get().words() + " is the same in all clusters");
+                    out.println(only.get().words() + " is the same in "
+                            + (fleet.errors().isEmpty() ? "all clusters" : "the reachable clusters"));
                 }
             }
             out.flush();
@@ -100,15 +102,19 @@ final class VersionsCommand implements Callable<Integer> {
         long differ = fleet.apps().stream().filter(AppVersions::drifts).count();
         return CountText.of(fleet.apps().size(), "app") + " in "
                 + CountText.of(fleet.clusters().size(), "cluster") + "; " + differ
-                + (differ == 1 ? " differs" : " differ") + " between clusters";
+                + (differ == 1 ? " differs" : " differ") + " between clusters"
+                + (fleet.errors().isEmpty()
+                        ? ""
+                        : "; not read: " + String.join(", ", fleet.errors().keySet()));
     }
 
     /** A row for each version. */
-    private static List<List<String>> rows(AppVersions app, int clusters) {
+    private static List<List<String>> rows(AppVersions app, FleetVersions fleet) {
         List<List<String>> rows = new ArrayList<>();
         for (Version version : app.versions()) {
-            String where =
-                    version.clusters().size() == clusters ? "all clusters" : String.join(", ", version.clusters());
+            boolean everywhere = fleet.errors().isEmpty()
+                    && version.clusters().size() == fleet.clusters().size();
+            String where = everywhere ? "all clusters" : String.join(", ", version.clusters());
             String releasing = version.releasing().isEmpty()
                     ? ""
                     : "; a release is under way in " + String.join(", ", version.releasing());

@@ -11,7 +11,6 @@ import io.jenkins.plugins.greyrelease.pipeline.PipelineOutcome;
 import io.jenkins.plugins.greyrelease.pipeline.PipelineRun;
 import io.jenkins.plugins.greyrelease.pipeline.plugin.GreySteps;
 import io.jenkins.plugins.greyrelease.pipeline.spi.BuildResult;
-import io.jenkins.plugins.greyrelease.pipeline.spi.CallMistake;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepRegistry;
 import io.jenkins.plugins.greyrelease.pipeline.spi.UsageError;
 import io.jenkins.plugins.greyrelease.pipeline.steps.CommonSteps;
@@ -42,7 +41,6 @@ import io.jenkins.plugins.greyrelease.simulator.fault.FaultPlan;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultSpec;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultSyntax;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultTarget;
-import io.jenkins.plugins.greyrelease.step.RefusedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -308,14 +306,10 @@ public final class Rehearsal {
         Optional<PipelineOutcome.Failure> failure = outcome.flatMap(PipelineOutcome::failure);
         boolean unchanged =
                 recorder.trace().outcomes().stream().allMatch(each -> each.result() == ClusterOutcome.Result.UNCHANGED);
-        failure.ifPresent(end -> recorder.trace().failed(end.message(), unchanged && refuses(end.cause())));
+        failure.ifPresent(end -> recorder.trace().failed(end.message(), unchanged && end.isRejection()));
+        if (outcome.filter(PipelineOutcome::isOpen).isPresent()) {
+            recorder.trace().stepLeftOpen();
+        }
         return new RehearsalResult(recorder.trace().finish(length, word, time.executed()), setup.remarks());
-    }
-
-    private static boolean refuses(Throwable cause) {
-        return cause instanceof UsageError
-                || cause instanceof CallMistake
-                || cause instanceof BadArgumentsException
-                || cause instanceof RefusedException;
     }
 }

@@ -27,6 +27,8 @@ import java.util.stream.Collectors;
 public final class ArgumentReader {
     private static final Pattern AMOUNT = Pattern.compile("\\d{1,6}|\\d{1,3}%");
     private static final int MOST_BATCHES = 100;
+    /** Arguments end up in logs, build records and Kubernetes objects, and the last hold about this much. */
+    private static final int MAX_LENGTH = 1 << 20;
 
     private final StepSpec spec;
     private final Map<String, Object> given = new HashMap<>();
@@ -47,6 +49,9 @@ public final class ArgumentReader {
     private void refuse(String name) {
         if (given.get(name) instanceof PipelineValues.Refused refused) {
             problems.add(name + ": " + refused.problem());
+            given.remove(name);
+        } else if (String.valueOf(given.get(name)).length() > MAX_LENGTH) {
+            problems.add(name + ": is too long; an argument may have at most " + MAX_LENGTH + " characters");
             given.remove(name);
         }
     }

@@ -14,8 +14,24 @@ import java.util.Map;
  * @param status what the outcome means for the run
  * @param message why, if it is not a success; empty otherwise
  * @param returned what the step returns: maps, lists, strings, integers and booleans only
+ * @param unreachable whether work is missing only because a cluster could not be reached. The status decides the build
+ *     result, but the exit code is then the one for an open step
  */
-public record StepOutcome(Status status, String message, Object returned) {
+public record StepOutcome(Status status, String message, Object returned, boolean unreachable) {
+
+    public StepOutcome(Status status, String message, Object returned) {
+        this(status, message, returned, false);
+    }
+
+    /** The outcome of a step that did its work in some clusters and could not reach the others. */
+    public static StepOutcome partial(String message, Object returned) {
+        return new StepOutcome(Status.UNSTABLE, message, returned, true);
+    }
+
+    /** Whether the step left work that running it again can finish. */
+    public boolean isOpen() {
+        return status == Status.OPEN || unreachable;
+    }
 
     /** What the outcome means for the run. */
     public enum Status {
@@ -36,6 +52,9 @@ public record StepOutcome(Status status, String message, Object returned) {
          */
         public static Status of(Throwable failure) {
             Throwable cause = Causes.of(failure);
+            if (cause instanceof UnreachableException) {
+                return OPEN;
+            }
             if (cause instanceof RefusedException
                     || cause instanceof BadArgumentsException
                     || cause instanceof ManifestException) {

@@ -8,4 +8,13 @@ public final class UnknownAppException extends RefusedException {
     public UnknownAppException(String message) {
         super(message);
     }
+
+    /**
+     * The error for a namespace without workloads. The RBAC roles cannot read Namespace objects, so an empty namespace
+     * looks like a misspelled one, and a review of either must not pass as "no findings".
+     */
+    public static UnknownAppException inNamespace(String namespace) {
+        return new UnknownAppException(
+                "no selected cluster has an app in namespace " + namespace + ". Check the name of the namespace");
+    }
 }

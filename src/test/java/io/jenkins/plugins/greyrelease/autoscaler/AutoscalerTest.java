@@ -186,7 +186,11 @@ class AutoscalerTest {
         time.advance(Duration.ofMinutes(1));
         var lines = service().preview();
         time.advance(Duration.ofSeconds(1));
-        assertThat(lines.join()).singleElement().asString().startsWith("[gd9-a] shop/cart: 10 -> 15 pods");
+        assertThat(lines.join())
+                .map(ScalingPreview::line)
+                .singleElement()
+                .asString()
+                .startsWith("[gd9-a] shop/cart: 10 -> 15 pods");
         assertThat(replicas()).isEqualTo(10);
         assertThat(cluster.server().list(Kind.LEASE, "shop", null)).isEmpty();
     }

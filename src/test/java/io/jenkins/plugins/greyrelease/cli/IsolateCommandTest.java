@@ -34,8 +34,8 @@ class IsolateCommandTest {
             assertThat(grey(shell, where, "isolate", "--list")).isEqualTo(ExitCodes.OK);
             assertThat(shell.out()).startsWith("gd9-a  shop/cart  " + pod.group(1) + "  until ");
             assertThat(grey(shell, where, "isolate", "--list", "--app", "shop/other"))
-                    .isEqualTo(ExitCodes.OK);
-            assertThat(shell.out()).isEqualTo("no pod is isolated\n");
+                    .isEqualTo(ExitCodes.BAD_INPUT);
+            assertThat(shell.err()).contains("runs deployment/other in namespace shop");
             assertThat(grey(shell, where, "history", "shop/cart")).isEqualTo(ExitCodes.OK);
             assertThat(shell.out()).contains("shop/cart  pod " + pod.group(1) + " isolated for 4h in gd9-a");
         }

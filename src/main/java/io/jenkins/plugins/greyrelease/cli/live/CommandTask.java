@@ -58,12 +58,6 @@ public final class CommandTask {
 
     /** The exit code of a command that did nothing else. */
     public static int code(StepOutcome outcome) {
-        return switch (outcome.status()) {
-            case SUCCESS -> ExitCodes.OK;
-            case UNSTABLE, FAILURE -> ExitCodes.FAILED;
-            case REFUSED -> ExitCodes.BAD_INPUT;
-            case OPEN -> ExitCodes.OPEN;
-            case ABORTED -> ExitCodes.ABORTED;
-        };
+        return ExitCodes.of(outcome);
     }
 }

@@ -152,10 +152,10 @@ public final class ReleaseDriver {
                 aborted ? Status.ABORTED.name() : outcome.status().name(),
                 outcome.message() + (outcome.status() == Status.OPEN ? "\nGo on with: " + resume : ""),
                 outcome.status() == Status.REFUSED));
-        if (wanted.equals(outcome.result().get("outcome"))) {
+        if (!outcome.unreachable() && wanted.equals(outcome.result().get("outcome"))) {
             return ExitCodes.OK;
         }
-        return aborted ? ExitCodes.ABORTED : code(outcome.status());
+        return aborted ? ExitCodes.ABORTED : ExitCodes.of(outcome);
     }
 
     /** One for each cluster; of a large fleet, one for all that ended alike. */
@@ -184,16 +184,6 @@ public final class ReleaseDriver {
         String runs = "new".equals(ended) && !image.isBlank() ? " of " + ImageNames.shown(List.of(image)) : "";
         return cluster.get("cluster") + ": " + ended + pods + runs
                 + (String.valueOf(reason).isEmpty() ? "" : ": " + reason);
-    }
-
-    static int code(Status status) {
-        return switch (status) {
-            case SUCCESS -> ExitCodes.OK;
-            case UNSTABLE, FAILURE -> ExitCodes.FAILED;
-            case ABORTED -> ExitCodes.ABORTED;
-            case REFUSED -> ExitCodes.BAD_INPUT;
-            case OPEN -> ExitCodes.OPEN;
-        };
     }
 
     /**

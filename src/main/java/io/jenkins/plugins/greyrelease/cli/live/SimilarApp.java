@@ -3,9 +3,11 @@ package io.jenkins.plugins.greyrelease.cli.live;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.overview.FleetWatch;
 import io.jenkins.plugins.greyrelease.runtime.ProcessNames;
+import io.jenkins.plugins.greyrelease.step.ClusterChoice;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.UnknownAppException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +32,15 @@ public final class SimilarApp {
             }
             throw e;
         }
+    }
+
+    /**
+     * Rejects an app that no cluster has, so that an empty listing is never the result of a misspelled name.
+     *
+     * @throws RefusedException only if every cluster reports that the Deployment does not exist
+     */
+    public static void requireKnown(LiveSession session, AppKey wanted) throws InterruptedException {
+        await(session, wanted, ClusterChoice.running(session.fleet(), List.of(), wanted.namespace(), wanted.app()));
     }
 
     /** A question that follows the complaint; empty if the clusters have it, or nothing alike. Asks all clusters. */

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.cli.option;
 
+import io.jenkins.plugins.greyrelease.step.StepOutcome;
+
 /** What the command's exit codes mean; {@code --help} and the manual say the same. */
 public final class ExitCodes {
     /** Done: planned, or released everywhere. */
@@ -16,6 +18,25 @@ public final class ExitCodes {
     public static final int ABORTED = 130;
 
     private ExitCodes() {}
+
+    /** The exit code of a command that runs one step. */
+    public static int of(StepOutcome outcome) {
+        if (outcome.isOpen()) {
+            return OPEN;
+        }
+        return of(outcome.status());
+    }
+
+    /** The exit code for the status of a step. */
+    public static int of(StepOutcome.Status status) {
+        return switch (status) {
+            case SUCCESS -> OK;
+            case UNSTABLE, FAILURE -> FAILED;
+            case REFUSED -> BAD_INPUT;
+            case OPEN -> OPEN;
+            case ABORTED -> ABORTED;
+        };
+    }
 
     /** As {@code --help} lists them: {@code code:meaning}. */
     public static String[] listed() {

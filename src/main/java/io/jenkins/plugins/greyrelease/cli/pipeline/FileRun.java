@@ -22,7 +22,6 @@ import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.runtime.SerialScheduler;
-import io.jenkins.plugins.greyrelease.step.RefusedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -163,7 +162,9 @@ public final class FileRun {
                 .toList();
         further.forEach(line -> err.println("grey: " + line));
         boolean refused = !begun.changed()
-                && outcome.failure().filter(failure -> refuses(failure.cause())).isPresent();
+                && outcome.failure()
+                        .filter(PipelineOutcome.Failure::isRejection)
+                        .isPresent();
         if (refused) {
             err.println("grey: nothing was changed in any cluster: "
                     + outcome.failure().orElseThrow().message());
@@ -174,7 +175,7 @@ public final class FileRun {
                 Stream.concat(outcome.failure().map(PipelineOutcome.Failure::message).stream(), further.stream())
                         .collect(Collectors.joining("\n")),
                 refused));
-        if (!open.isEmpty()) {
+        if (!open.isEmpty() || outcome.isOpen()) {
             return ExitCodes.OPEN;
         }
         if (refused) {
@@ -196,12 +197,6 @@ public final class FileRun {
             case ABORTED -> ExitCodes.ABORTED;
             default -> ExitCodes.FAILED;
         };
-    }
-
-    private static boolean refuses(Throwable cause) {
-        return cause instanceof UsageError
-                || cause instanceof BadArgumentsException
-                || cause instanceof RefusedException;
     }
 
     /** Nothing of the pipeline runs any more, and the clusters keep what they have. */

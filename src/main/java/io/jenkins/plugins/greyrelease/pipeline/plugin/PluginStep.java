@@ -8,7 +8,6 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepHandler;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepStatus;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
-import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.util.Optional;
 
@@ -48,6 +47,9 @@ public abstract class PluginStep implements StepHandler {
             case UNSTABLE -> {
                 context.log(outcome.message());
                 context.build().worsen(BuildResult.UNSTABLE);
+                if (outcome.unreachable()) {
+                    context.build().missCluster();
+                }
                 context.mark(StepStatus.UNSTABLE, outcome.message());
                 context.succeed(outcome.returned());
             }
@@ -56,8 +58,9 @@ public abstract class PluginStep implements StepHandler {
                 context.fail(fromBlock
                         .filter(Interruption.class::isInstance)
                         .orElseGet(() -> new Interruption(BuildResult.ABORTED, outcome.message())));
-            case REFUSED -> context.fail(new RefusedException(outcome.message()));
-            case OPEN -> context.fail(new StepFailure(outcome.message()));
+            case REFUSED, OPEN ->
+                context.fail(new StepFailure(
+                        outcome.message(), outcome.isOpen() ? StepOutcome.Status.OPEN : StepOutcome.Status.REFUSED));
         }
     }
 
@@ -73,6 +76,9 @@ public abstract class PluginStep implements StepHandler {
 
     /** Ends the call with a failure of the step itself. */
     static void fail(StepContext context, Throwable failure) {
-        context.fail(Causes.of(failure));
+        Throwable cause = Causes.of(failure);
+        StepOutcome.Status status = StepOutcome.Status.of(cause);
+        // Jenkins reports these as an AbortException, which a Jenkinsfile may catch by that name.
+        context.fail(status == StepOutcome.Status.FAILURE ? cause : new StepFailure(Causes.words(cause), status));
     }
 }

@@ -213,12 +213,16 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     @Override
     public CompletableFuture<String> readFile(String path) {
         String file = Workspace.resolve(context.scope().directory(), path);
-        return context.build()
-                .workspace()
-                .read(file)
-                .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> CompletableFuture.failedFuture(
-                        new StepFailure("there is no file '" + path + "' in the workspace")));
+        try {
+            return context.build()
+                    .workspace()
+                    .read(file)
+                    .map(CompletableFuture::completedFuture)
+                    .orElseGet(() -> CompletableFuture.failedFuture(
+                            new RefusedException("there is no file '" + path + "' in the workspace")));
+        } catch (StepFailure unreadable) {
+            return CompletableFuture.failedFuture(new RefusedException(unreadable.getMessage()));
+        }
     }
 
     @Override
@@ -233,12 +237,12 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
         Map<String, byte[]> files = context.build().workspace().files(file, ConfigFiles.BIGGEST + 1);
         if (files.isEmpty() && !context.build().workspace().exists(file)) {
             return CompletableFuture.failedFuture(
-                    new StepFailure("there is no file or folder '" + path + "' in the workspace"));
+                    new RefusedException("there is no file or folder '" + path + "' in the workspace"));
         }
         try {
             return CompletableFuture.completedFuture(ConfigFiles.of(path, files));
         } catch (ManifestException e) {
-            return CompletableFuture.failedFuture(new StepFailure(e.getMessage(), e));
+            return CompletableFuture.failedFuture(e);
         }
     }
 

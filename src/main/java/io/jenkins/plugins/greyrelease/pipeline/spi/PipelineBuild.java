@@ -22,6 +22,7 @@ public final class PipelineBuild {
     private final Workspace workspace;
     private final Optional<BuildResult> previous;
     private Optional<BuildResult> result = Optional.empty();
+    private boolean missedCluster;
     private String description;
     private String displayName;
 
@@ -115,6 +116,16 @@ public final class PipelineBuild {
     /** Makes the result at least this bad; it never gets better, as in Jenkins. */
     public void worsen(BuildResult at) {
         result = Optional.of(result.map(at::worse).orElse(at));
+    }
+
+    /** Records that a step made the build unstable because it could not reach a cluster. */
+    public void missCluster() {
+        missedCluster = true;
+    }
+
+    /** Whether {@link #missCluster} was called. */
+    public boolean hasMissedCluster() {
+        return missedCluster;
     }
 
     /** Sets the result whatever it was: for {@code post}, which shows the result that is to be expected. */

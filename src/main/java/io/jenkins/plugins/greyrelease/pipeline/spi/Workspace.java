@@ -26,6 +26,8 @@ import java.util.stream.Collectors;
 public final class Workspace {
 
     private static final String NOWHERE = "/workspace";
+    /** The same limit as for the files that commands read. */
+    private static final int MAX_TEXT_BYTES = 64 << 20;
 
     private final Optional<Path> folder;
     private final List<Path> others;
@@ -111,7 +113,7 @@ public final class Workspace {
         }
         return onDisk(path).filter(Files::isRegularFile).map(file -> {
             try {
-                return TextDecoder.decode(Files.readAllBytes(file));
+                return TextDecoder.read(file, MAX_TEXT_BYTES);
             } catch (TextDecoder.EncodingException e) {
                 throw new StepFailure(file + " " + e.getMessage(), e);
             } catch (IOException e) {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param result the pipeline's result, as Jenkins names it
  * @param failure why the pipeline did not succeed, with its place; empty if it did
  * @param refused whether it failed because a step refused what it was asked for, with nothing changed anywhere
+ * @param open whether it did not succeed because a step was left open, as when a cluster cannot be reached
  * @param clusters names, in the fleet's order
  */
 public record Trace(
@@ -29,6 +30,7 @@ public record Trace(
         String result,
         String failure,
         boolean refused,
+        boolean open,
         List<String> clusters,
         List<PodSample> samples,
         List<Mark> marks,

@@ -24,6 +24,7 @@ public class TraceRecorder {
     private final List<ClusterOutcome> outcomes = new ArrayList<>();
     private String failure = "";
     private boolean refused;
+    private boolean open;
 
     /** See {@link Trace} for the parameters. */
     public TraceRecorder(String title, Instant start) {
@@ -111,6 +112,11 @@ public class TraceRecorder {
         refused = wasRefused;
     }
 
+    /** Records that the pipeline did not succeed because a step was left open. */
+    public final void stepLeftOpen() {
+        open = true;
+    }
+
     /** The trace so far, of a run on real clusters. */
     public final Trace finish(Duration length, String result) {
         return finish(length, result, null);
@@ -126,6 +132,7 @@ public class TraceRecorder {
                 result,
                 failure,
                 refused,
+                open,
                 clusters,
                 samples,
                 marks,

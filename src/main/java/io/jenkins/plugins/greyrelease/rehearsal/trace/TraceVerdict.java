@@ -41,7 +41,9 @@ public enum TraceVerdict {
         if (!trace.violations().isEmpty()) {
             return BROKEN;
         }
-        if (trace.outcomes().stream().anyMatch(outcome -> outcome.result().open())) {
+        if (trace.open()
+                || trace.outcomes().stream()
+                        .anyMatch(outcome -> outcome.result().open())) {
             return OPEN;
         }
         if (trace.refused()) {
@@ -95,7 +97,10 @@ public enum TraceVerdict {
                         ? "The pipeline went through; it released nothing."
                         : "Every cluster ended on the version it was to get" + checks(trace) + ".";
             case FLOW_ONLY -> flowOnly(trace);
-            case OPEN -> "The release did not end: " + open(trace) + ".";
+            case OPEN ->
+                trace.outcomes().stream().anyMatch(outcome -> outcome.result().open())
+                        ? "The release did not end: " + open(trace) + "."
+                        : "A step could not finish its work; the log says what is missing.";
             case REFUSED -> "Nothing was changed in any cluster.";
             case STOPPED -> "The run was aborted, not approved, or out of time. " + ended(trace);
             case FAILED ->

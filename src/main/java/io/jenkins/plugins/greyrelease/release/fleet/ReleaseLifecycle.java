@@ -5,6 +5,8 @@ import io.jenkins.plugins.greyrelease.release.CheckNotes;
 import io.jenkins.plugins.greyrelease.release.IfBusyChoice;
 import io.jenkins.plugins.greyrelease.release.ImageChange;
 import io.jenkins.plugins.greyrelease.release.Release;
+import io.jenkins.plugins.greyrelease.release.Release.ApprovalNote;
+import io.jenkins.plugins.greyrelease.release.Release.Command;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
@@ -295,7 +297,8 @@ final class ReleaseLifecycle implements Release {
                 (waits ? open.with(state.paused(new PauseReason(PauseReason.Cause.PERSON, early.by()))) : open)
                         .because(reason),
                 parts,
-                end -> result.complete(superseded && end.outcome() == Outcome.ROLLED_BACK ? end.superseded() : end));
+                end -> result.complete(opener.withAbandoned(
+                        superseded && end.outcome() == Outcome.ROLLED_BACK ? end.superseded() : end)));
         running.begin();
         early.stop().ifPresent(given -> running.command(given.command(), given.by(), new CompletableFuture<>()));
     }
@@ -340,13 +343,13 @@ final class ReleaseLifecycle implements Release {
             return;
         }
         publisher.say(Kind.ENDED, (outcome == Outcome.OPEN ? "left open: " : "refused: ") + reason);
-        result.complete(new ReleaseResult(
+        result.complete(opener.withAbandoned(new ReleaseResult(
                 id,
                 outcome,
                 PlanBinding.change(spec.change()),
                 PlanBinding.of(spec).hash(),
                 List.of(),
-                reason));
+                reason)));
     }
 
     /**

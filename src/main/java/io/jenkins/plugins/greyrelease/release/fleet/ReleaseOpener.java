@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.release.fleet;
 import io.jenkins.plugins.greyrelease.release.IfBusyChoice;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
+import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
@@ -16,9 +17,12 @@ import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.SerialExecutor;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 
@@ -42,6 +46,8 @@ final class ReleaseOpener {
     private final PendingCommands early;
     private final Door door;
     private final Set<String> without = new ConcurrentSkipListSet<>();
+    /** Clusters that the release stopped waiting for, with the consequence for each. */
+    private final Map<String, String> abandoned = new TreeMap<>();
     /** Why it could not be opened, as the log says. */
     private String told = "";
 
@@ -83,6 +89,21 @@ final class ReleaseOpener {
     /** Whether it was to roll back a release that is no longer under way. */
     boolean gone() {
         return gone;
+    }
+
+    /** Adds the clusters that the release stopped waiting for, so that its result does not look complete. */
+    ReleaseResult withAbandoned(ReleaseResult result) {
+        Map<String, ReleaseResult.ClusterResult> clusters = new LinkedHashMap<>();
+        result.clusters().forEach(each -> clusters.put(each.cluster(), each));
+        abandoned.forEach((cluster, why) -> clusters.putIfAbsent(
+                cluster, new ReleaseResult.ClusterResult(cluster, ReleaseResult.Ended.UNREACHABLE, 0, why)));
+        return new ReleaseResult(
+                result.release(),
+                result.outcome(),
+                result.image(),
+                result.planHash(),
+                List.copyOf(clusters.values()),
+                result.reason());
     }
 
     /** Stops opening, and stops driving the rollback of the other release. */
@@ -168,6 +189,7 @@ final class ReleaseOpener {
             return;
         }
         if (!unanswered.underWay() && ++opened >= MOST_OPENINGS) {
+            unanswered.clusters().forEach(cluster -> abandoned.put(cluster, "the release did not start"));
             refused("asked " + MOST_OPENINGS + " times, and a cluster still does not answer as it should: " + problems
                     + ". This run has changed nothing. Mend the cluster or leave it out, then run again; a release"
                     + " that an earlier run has left there then goes on");
@@ -178,6 +200,7 @@ final class ReleaseOpener {
                 && !unanswered.clusters().isEmpty();
         if (returns && opened > 1) {
             without.addAll(unanswered.clusters());
+            unanswered.clusters().forEach(cluster -> abandoned.put(cluster, "it was not rolled back"));
             publisher.say(
                     Kind.WARNING,
                     "the rollback begins without " + String.join(", ", unanswered.clusters()) + ": " + problems

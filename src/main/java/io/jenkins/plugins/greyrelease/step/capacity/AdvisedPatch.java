@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.UnreachableException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -48,7 +49,7 @@ public final class AdvisedPatch {
             report.missing()
                     .forEach((cluster, words) ->
                             why.append("\n").append(cluster).append(": ").append(words));
-            throw new RefusedException(why.toString());
+            throw new UnreachableException(why.toString());
         }
         AppAdvice advice = report.apps().stream()
                 .filter(each -> each.app().words().equals(app))

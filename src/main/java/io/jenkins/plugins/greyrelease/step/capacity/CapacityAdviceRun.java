@@ -16,6 +16,7 @@ import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
+import io.jenkins.plugins.greyrelease.step.UnknownAppException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,9 @@ final class CapacityAdviceRun implements RunningTask {
     public CompletableFuture<StepOutcome> start() {
         survey(host, args, this::now)
                 .of(members, Week.until(host.scheduler().now()), args.zone())
-                .thenCompose(report -> written(report).thenApply(done -> ended(report)))
+                .thenCompose(report -> isEmptyNamespace(report)
+                        ? CompletableFuture.<StepOutcome>failedFuture(UnknownAppException.inNamespace(args.namespace()))
+                        : written(report).thenApply(done -> ended(report)))
                 .whenComplete((end, failure) -> {
                     if (failure == null) {
                         outcome.complete(end);
@@ -83,6 +86,12 @@ final class CapacityAdviceRun implements RunningTask {
                         .telling(why -> host.log(server.caller().system() + ": " + why + "; it is asked again")));
     }
 
+    private boolean isEmptyNamespace(CapacityReport report) {
+        return !args.namespace().isEmpty()
+                && report.apps().isEmpty()
+                && report.missing().isEmpty();
+    }
+
     private void now(String what) {
         if (outcome.isDone()) {
             throw new CancellationException("stopped");
@@ -116,7 +125,9 @@ final class CapacityAdviceRun implements RunningTask {
         report.missing()
                 .forEach((cluster, words) ->
                         why.append("\n").append(cluster).append(": ").append(words));
-        return new StepOutcome(nothing ? Status.OPEN : Status.UNSTABLE, why.toString(), result);
+        return nothing
+                ? new StepOutcome(Status.OPEN, why.toString(), result)
+                : StepOutcome.partial(why.toString(), result);
     }
 
     private static Map<String, Object> map(AppAdvice app) {

@@ -22,12 +22,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads the budgets of one cluster and writes repairs to it. Futures fail as those of {@link Cluster} do. */
 final class BudgetClient {
     private final Cluster cluster;
     private final PdbGuardArgs args;
     private volatile String remark = "";
+    private volatile boolean namespaceEmpty;
 
     BudgetClient(Cluster cluster, PdbGuardArgs args) {
         this.cluster = cluster;
@@ -48,6 +50,8 @@ final class BudgetClient {
         var hpas = autoscalers(Kind.HPA);
         var scaled = autoscalers(Kind.SCALED_OBJECT);
         return CompletableFuture.allOf(deployments, statefulSets, pods, budgets, hpas, scaled)
+                .thenRun(() -> namespaceEmpty = Stream.of(deployments, statefulSets, pods, budgets)
+                        .allMatch(objects -> objects.join().isEmpty()))
                 .thenApply(nothing -> BudgetReview.of(
                         new BudgetSnapshot(
                                 args.namespace(),
@@ -88,6 +92,11 @@ final class BudgetClient {
             }
             return List.of();
         });
+    }
+
+    /** Whether the last review found no workload, pod or budget. */
+    boolean isNamespaceEmpty() {
+        return namespaceEmpty;
     }
 
     /** What could not be read and does not stop the step; empty: nothing. */

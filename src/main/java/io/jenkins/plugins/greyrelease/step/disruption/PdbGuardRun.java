@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
+import io.jenkins.plugins.greyrelease.step.UnknownAppException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -86,6 +87,10 @@ final class PdbGuardRun implements RunningTask {
                 .forEach(client -> host.log("[" + client.name() + "] " + client.remark()));
         if (!problems.isEmpty()) {
             end(Status.of(failures(replies), Status.FAILURE), String.join("\n", problems) + "\nnothing was changed");
+        } else if (clients.stream().allMatch(BudgetClient::isNamespaceEmpty)) {
+            end(
+                    Status.REFUSED,
+                    UnknownAppException.inNamespace(args.namespace()).getMessage());
         } else if (args.fix()) {
             tryOut();
         } else {

@@ -13,6 +13,7 @@ import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
+import io.jenkins.plugins.greyrelease.step.UnknownAppException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,6 +85,11 @@ final class RackSpreadRun implements RunningTask {
                 .map(Answer::review)
                 .filter(review -> review != null)
                 .toList();
+        if (!args.namespace().isEmpty()
+                && failures.isEmpty()
+                && reviews.stream().allMatch(review -> review.apps() == 0)) {
+            throw UnknownAppException.inNamespace(args.namespace());
+        }
         if (!reviews.isEmpty()
                 && reviews.stream().allMatch(review -> review.racks().isEmpty())) {
             String others = reviews.stream()

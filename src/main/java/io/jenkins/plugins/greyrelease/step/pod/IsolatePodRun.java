@@ -135,7 +135,17 @@ final class IsolatePodRun implements RunningTask {
             throw failures.isEmpty() ? e : failures.get(0);
         }
         failures.forEach(each -> host.log("not looked at: " + each.getMessage()));
-        return isolate(choice);
+        // A named pod was found, but the worst pod may be in the cluster that is missing.
+        return args.pod().isPresent() || Status.of(failures, Status.SUCCESS) != Status.OPEN
+                ? isolate(choice)
+                : isolate(choice).thenApply(end -> end.status() == Status.SUCCESS ? partial(end, choice) : end);
+    }
+
+    private static StepOutcome partial(StepOutcome end, PodChoice choice) {
+        return StepOutcome.partial(
+                "pod " + choice.name() + " is isolated, but it is only the worst pod of the clusters that could be"
+                        + " reached. Running the step again isolates another pod",
+                end.returned());
     }
 
     private static boolean runs(PodSurroundings where, String pod) {

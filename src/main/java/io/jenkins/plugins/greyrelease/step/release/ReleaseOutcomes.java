@@ -15,7 +15,19 @@ final class ReleaseOutcomes {
 
     /** @param aborted whether the run was stopped; otherwise the release failed */
     static StepOutcome of(ReleaseResult result, boolean aborted) {
-        return new StepOutcome(status(result.outcome(), aborted), result.reason(), map(result));
+        Status status = status(result.outcome(), aborted);
+        List<String> unreachable = result.clusters().stream()
+                .filter(each -> each.ended() == ReleaseResult.Ended.UNREACHABLE)
+                .map(ReleaseResult.ClusterResult::cluster)
+                .toList();
+        if (status == Status.SUCCESS && !unreachable.isEmpty()) {
+            return StepOutcome.partial(
+                    String.join(", ", unreachable) + " could not be reached and was not rolled back. The next release"
+                            + " of the app updates it",
+                    map(result));
+        }
+        return new StepOutcome(
+                status, result.reason(), map(result), status == Status.REFUSED && !unreachable.isEmpty());
     }
 
     /** The outcome of a rollback that started no release, with the same keys as any other. */

@@ -251,8 +251,7 @@ class LiveCommandsTest {
         refused("pause", "say which app: --app NAMESPACE/NAME");
         refused("pause --app shop/nothing", "no cluster has deployment shop/nothing");
         refused("resume --app cart --no-check", "no cluster has deployment default/cart. Did you mean shop/cart?");
-        assertThat(grey("history cart")).as(shell.err()).isEqualTo(ExitCodes.OK);
-        assertThat(shell.out()).contains("no release of default/cart. Did you mean shop/cart?");
+        refused("history cart", "in namespace default", "Did you mean shop/cart?");
         refused("run --app shop/nothing --image x:2 --batches rest", "runs deployment/nothing in namespace shop");
         refused("run --app cart --image cart:2 --batches rest", "in namespace default", "Did you mean shop/cart?");
         refused("run --app Shop!", "--app: 'Shop!' is not NAMESPACE/NAME");

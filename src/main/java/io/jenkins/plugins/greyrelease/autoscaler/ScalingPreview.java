@@ -1,0 +1,21 @@
+package io.jenkins.plugins.greyrelease.autoscaler;
+
+import io.jenkins.plugins.greyrelease.kube.KubeException;
+import java.util.Optional;
+
+/**
+ * What the autoscaler would do now for one app in one cluster.
+ *
+ * @param app as {@code namespace/name}
+ * @param line the decision or the error, for the log
+ * @param failure why no decision could be made
+ */
+public record ScalingPreview(String app, String line, Optional<Throwable> failure) {
+
+    /** Whether the cluster does not have the app. */
+    public boolean isMissing() {
+        return failure.filter(
+                        cause -> cause instanceof KubeException kube && kube.reason() == KubeException.Reason.NOT_FOUND)
+                .isPresent();
+    }
+}
