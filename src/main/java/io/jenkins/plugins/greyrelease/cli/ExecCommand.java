@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Runs a command in all pods of an app, or of one version, in all clusters. Equal outputs are shown once, with"
-                    + " the names of the pods. Exit code 1: it failed in a pod.",
+                    + " the names of the pods. Exit code 1: it failed in a pod; 3: a cluster cannot be reached.",
             "",
             "  grey exec --app shop/cart -- cat /etc/resolv.conf",
             "  grey exec --app shop/cart --image 2.0 --as-user app 'jcmd 1 VM.flags | head'"

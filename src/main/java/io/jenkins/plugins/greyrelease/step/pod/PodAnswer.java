@@ -15,19 +15,20 @@ import java.util.stream.Collectors;
  * @param result empty: it did not run, or did not end
  * @param problem why; empty if there is a result
  */
-record PodAnswer(String cluster, String pod, Optional<PodCommand.Result> result, String problem) {
+record PodAnswer(String cluster, String pod, String container, Optional<PodCommand.Result> result, String problem) {
 
     boolean failed() {
         return result.filter(each -> each.exitCode() == 0).isEmpty();
     }
 
     /** What makes two answers the same. */
-    private record Same(Optional<PodCommand.Result> result, String problem) {}
+    private record Same(String container, Optional<PodCommand.Result> result, String problem) {}
 
     /** Equal answers together: those that most pods gave first. */
     static List<List<PodAnswer>> grouped(List<PodAnswer> all) {
         Map<Same, List<PodAnswer>> groups = new LinkedHashMap<>();
-        all.forEach(each -> groups.computeIfAbsent(new Same(each.result(), each.problem()), none -> new ArrayList<>())
+        all.forEach(each -> groups.computeIfAbsent(
+                        new Same(each.container(), each.result(), each.problem()), none -> new ArrayList<>())
                 .add(each));
         return groups.values().stream()
                 .sorted((one, other) -> other.size() - one.size())
@@ -45,12 +46,13 @@ record PodAnswer(String cluster, String pod, Optional<PodCommand.Result> result,
                         .map(each -> "[" + each.getKey() + "] " + String.join(", ", each.getValue()))
                         .collect(Collectors.joining("; "));
         if (one.result().isEmpty()) {
-            return head + "\n" + one.problem();
+            return head + "; container " + one.container() + "\n" + one.problem();
         }
         PodCommand.Result result = one.result().get();
         return head
                 + (result.exitCode() == 0 ? "" : "; exit code " + result.exitCode())
                 + (result.cut() ? "; there was more output than is kept" : "")
+                + "; container " + one.container()
                 + text(result.output())
                 + text(result.errors());
     }
@@ -66,6 +68,7 @@ record PodAnswer(String cluster, String pod, Optional<PodCommand.Result> result,
         map.put(
                 "pods",
                 group.stream().map(each -> each.cluster() + "/" + each.pod()).toList());
+        map.put("container", one.container());
         map.put("exitCode", one.result().map(PodCommand.Result::exitCode).orElse(-1));
         map.put("output", one.result().map(PodCommand.Result::output).orElse(""));
         map.put("errors", one.result().map(PodCommand.Result::errors).orElse(one.problem()));

@@ -3,7 +3,6 @@ package io.jenkins.plugins.greyrelease.step.pod;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
@@ -72,21 +71,7 @@ public record PodExecArgs(
      *
      * @param image tag, name with tag, or the whole reference; empty: any
      */
-    record Which(Optional<String> image, LabelSelector selector) {
-        boolean has(Pod pod) {
-            return Selector.matches(selector, pod.getMetadata().getLabels())
-                    && image.map(wanted -> pod.getSpec().getContainers().stream()
-                                    .anyMatch(each -> isOf(each.getImage(), wanted)))
-                            .orElse(true);
-        }
-
-        private static boolean isOf(String image, String wanted) {
-            ImageRef ref = ImageRef.of(image);
-            String tag = ref.tag().orElse("");
-            String name = ref.repository().substring(ref.repository().lastIndexOf('/') + 1);
-            return List.of(image, tag, name + ":" + tag).contains(wanted);
-        }
-    }
+    record Which(Optional<String> image, LabelSelector selector) {}
 
     /** @param output bytes that are kept for each pod */
     record Limits(Duration time, int parallel, int output) {}
@@ -170,13 +155,29 @@ public record PodExecArgs(
 
     /** The container of a pod that the command is for. */
     String container(Pod pod) {
-        Map<String, String> notes = pod.getMetadata().getAnnotations();
-        return container
-                .or(() -> Optional.ofNullable(notes)
-                        .map(all -> all.get("kubectl.kubernetes.io/default-container"))
-                        .filter(name -> pod.getSpec().getContainers().stream()
-                                .map(Container::getName)
-                                .anyMatch(name::equals)))
-                .orElseGet(() -> pod.getSpec().getContainers().get(0).getName());
+        return container.orElseGet(() -> declaredDefault(pod)
+                .orElse(pod.getSpec().getContainers().get(0))
+                .getName());
+    }
+
+    /** The container that the pod's annotation names as its default. */
+    static Optional<Container> declaredDefault(Pod pod) {
+        return Optional.ofNullable(pod.getMetadata().getAnnotations())
+                .map(all -> all.get("kubectl.kubernetes.io/default-container"))
+                .flatMap(name -> pod.getSpec().getContainers().stream()
+                        .filter(each -> each.getName().equals(name))
+                        .findFirst());
+    }
+
+    /**
+     * Whether the command is to run in this pod.
+     *
+     * @throws io.jenkins.plugins.greyrelease.step.RefusedException if {@code image} is ambiguous for the pod
+     */
+    boolean selects(Pod pod) {
+        return Selector.matches(pods.selector(), pod.getMetadata().getLabels())
+                && pods.image()
+                        .map(image -> new PodImageFilter(image, deployment).matches(pod, container(pod)))
+                        .orElse(true);
     }
 }

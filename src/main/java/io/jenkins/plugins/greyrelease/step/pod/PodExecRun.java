@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,8 +23,11 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * {@code podExec}: some pods at a time. A command is never run twice in a pod, also not after a restart of Jenkins.
@@ -38,6 +42,11 @@ final class PodExecRun implements RunningTask {
     private final List<FleetMember> members;
     private final Queue<Target> waiting = new ConcurrentLinkedQueue<>();
     private final Queue<PodAnswer> answers = new ConcurrentLinkedQueue<>();
+    /** The clusters whose pods could not be listed. */
+    private final Map<String, KubeException> missing = new ConcurrentSkipListMap<>();
+    /** Failures of commands that were started, or were to start, in a cluster that became unreachable. */
+    private final AtomicInteger disconnected = new AtomicInteger();
+
     private volatile int total;
     private volatile String stoppedBy;
 
@@ -78,19 +87,17 @@ final class PodExecRun implements RunningTask {
         return "has run the command in " + answers.size() + " of " + total + " pods";
     }
 
-    /** A cluster that does not answer is one failure. */
     private CompletableFuture<Void> targets(FleetMember member) {
         return member.cluster()
                 .get(Kind.DEPLOYMENT, args.namespace(), args.deployment())
                 .thenCompose(app -> PodSurroundings.pods(member.cluster(), app))
                 .handle((pods, failure) -> {
                     if (failure != null) {
-                        answers.add(new PodAnswer(
-                                member.name(), "no pod was reached", Optional.empty(), Causes.words(failure)));
+                        missing.put(member.name(), KubeException.of(member.name(), "list the pods", failure));
                         return null;
                     }
                     pods.stream()
-                            .filter(args.pods()::has)
+                            .filter(args::selects)
                             .sorted(Comparator.comparing(
                                     pod -> pod.getMetadata().getName()))
                             .forEach(pod -> waiting.add(new Target(member.cluster(), pod)));
@@ -133,8 +140,19 @@ final class PodExecRun implements RunningTask {
                 args.limits().time());
         return next.cluster()
                 .exec(command)
+                .whenComplete((result, failure) -> {
+                    // A timeout is not counted: it usually means that the command itself took too long.
+                    if (Causes.of(failure) instanceof KubeException kube
+                            && kube.reason() == KubeException.Reason.UNREACHABLE) {
+                        disconnected.incrementAndGet();
+                    }
+                })
                 .handle((result, failure) -> answers.add(new PodAnswer(
-                        next.cluster().name(), name, Optional.ofNullable(result), failure == null ? "" : why(failure))))
+                        next.cluster().name(),
+                        name,
+                        command.container(),
+                        Optional.ofNullable(result),
+                        failure == null ? "" : why(failure))))
                 .thenCompose(answered -> work());
     }
 
@@ -154,6 +172,7 @@ final class PodExecRun implements RunningTask {
         result.put("pods", total);
         result.put("failed", (int) failed);
         result.put("answers", groups.stream().map(PodAnswer::map).toList());
+        result.put("missing", List.copyOf(missing.keySet()));
         if (stoppedBy != null) {
             return new StepOutcome(
                     Status.ABORTED,
@@ -161,12 +180,37 @@ final class PodExecRun implements RunningTask {
                             + " pods",
                     result);
         }
-        if (all.isEmpty()) {
-            return new StepOutcome(Status.REFUSED, "there is no such pod of " + args.deployment(), result);
+        List<String> problems = new ArrayList<>();
+        if (failed > 0 && !args.ignoresFailures()) {
+            problems.add("the command failed in " + failed + " of " + all.size() + " pods");
         }
-        return failed == 0 || args.ignoresFailures()
-                ? new StepOutcome(Status.SUCCESS, "", result)
-                : new StepOutcome(
-                        Status.FAILURE, "the command failed in " + failed + " of " + all.size() + " pods", result);
+        missing.forEach((cluster, why) -> problems.add("the command did not run in " + cluster + ": " + why.words()));
+        if (all.isEmpty()) {
+            return withoutPods(problems, result);
+        }
+        if (problems.isEmpty()) {
+            return new StepOutcome(Status.SUCCESS, "", result);
+        }
+        String message = String.join("\n", problems);
+        boolean unreachable = disconnected.get() > 0 || Status.of(missing.values(), Status.FAILURE) == Status.OPEN;
+        if (args.ignoresFailures()) {
+            return new StepOutcome(Status.UNSTABLE, message, result, unreachable);
+        }
+        return new StepOutcome(
+                unreachable && failed == disconnected.get() ? Status.OPEN : Status.FAILURE, message, result);
+    }
+
+    private StepOutcome withoutPods(List<String> problems, Map<String, Object> result) {
+        if (missing.values().stream().allMatch(why -> why.reason() == KubeException.Reason.NOT_FOUND)) {
+            String message = Stream.concat(Stream.of("there is no such pod of " + args.deployment()), problems.stream())
+                    .collect(Collectors.joining("\n"));
+            return new StepOutcome(Status.REFUSED, message, result);
+        }
+        Status status = Status.of(missing.values(), Status.FAILURE);
+        return new StepOutcome(
+                args.ignoresFailures() ? Status.UNSTABLE : status,
+                String.join("\n", problems),
+                result,
+                status == Status.OPEN);
     }
 }

@@ -28,8 +28,8 @@ public final class PodExecSpec {
                             "image",
                             Type.TEXT,
                             "all versions",
-                            "Only pods that run this image: its tag, such as '2.0', its name with the tag, or all of"
-                                    + " it."),
+                            "Only pods that run this image: the tag of the app's image, such as '2.0', or the name"
+                                    + " and tag or the whole reference of any image in the pod."),
                     optional("podSelector", Type.TEXT, "all pods of the app", "Only pods with these labels."),
                     optional(
                             "container",

@@ -3,6 +3,9 @@ package io.jenkins.plugins.greyrelease.step.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.PodCommand;
 import io.jenkins.plugins.greyrelease.kube.Selector;
@@ -11,6 +14,7 @@ import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.rehearsal.StandaloneClusters;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.step.FakeHost;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
@@ -19,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** {@code podExec} on simulated clusters, each with ten pods of {@code cart} whose containers run no programs. */
@@ -76,6 +81,63 @@ class PodExecRunTest {
         assertThat(exec(Map.of("podSelector", "app!=cart")).message()).isEqualTo("there is no such pod of cart");
     }
 
+    /** Containers are given as {@code name=image}. */
+    private static Pod pod(String... containers) {
+        return new PodBuilder()
+                .withNewMetadata()
+                .withName("cart-1")
+                .endMetadata()
+                .withNewSpec()
+                .withContainers(Stream.of(containers)
+                        .map(each -> each.split("="))
+                        .map(parts -> new ContainerBuilder()
+                                .withName(parts[0])
+                                .withImage(parts[1])
+                                .build())
+                        .toList())
+                .endSpec()
+                .build();
+    }
+
+    @Test
+    void aBareTagNeverMatchesASidecar() {
+        PodExecArgs two = args(Map.of("image", "2"));
+
+        assertThat(two.selects(pod("cart=shop/web:1", "proxy=mesh/proxy:2"))).isFalse();
+        assertThat(two.selects(pod("proxy=mesh/proxy:2", "cart=shop/web:1"))).isFalse();
+        assertThat(two.selects(pod("proxy=mesh/proxy:2", "main=shop/cart:1"))).isFalse();
+        assertThat(two.selects(pod("proxy=mesh/proxy:1", "main=shop/cart:2"))).isTrue();
+        assertThat(two.selects(pod("main=shop/web:2", "proxy=mesh/proxy:1"))).isTrue();
+        assertThat(args(Map.of("image", "2", "container", "proxy"))
+                        .selects(pod("cart=shop/cart:1", "proxy=mesh/proxy:2")))
+                .isFalse();
+        assertThat(args(Map.of("image", "proxy:2")).selects(pod("cart=shop/cart:1", "proxy=mesh/proxy:2")))
+                .isTrue();
+        assertThatThrownBy(() -> two.selects(pod("main=shop/web:2", "proxy=mesh/proxy:2")))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageEndingWith("Specify the image name too: web:2 or proxy:2");
+    }
+
+    @Test
+    void anUnreachableClusterIsNotCountedAsAPod() {
+        simulation.fleet().cluster("b").port().down();
+
+        StepOutcome outcome = exec(Map.of());
+        StepOutcome ignored = exec(Map.of("onFailure", "ignore"));
+        StepOutcome failed = exec(Map.of("container", "sidecar"));
+
+        assertThat(outcome.status()).isEqualTo(Status.OPEN);
+        assertThat(outcome.message()).startsWith("the command did not run in b: ");
+        assertThat(outcome.result())
+                .containsEntry("pods", 10)
+                .containsEntry("failed", 0)
+                .containsEntry("missing", List.of("b"));
+        assertThat(host.log.get(0)).startsWith("10 pods: [a] ").endsWith("; container cart");
+        assertThat(ignored.status()).isEqualTo(Status.UNSTABLE);
+        assertThat(failed.status()).isEqualTo(Status.FAILURE);
+        assertThat(failed.message()).startsWith("the command failed in 10 of 10 pods\n");
+    }
+
     @Test
     void aFailureFailsTheStepUnlessItIsIgnored() {
         StepOutcome failed = exec(Map.of("container", "sidecar"));
@@ -102,16 +164,16 @@ class PodExecRunTest {
         PodCommand.Result good = new PodCommand.Result(0, "x\n", "", false);
         PodCommand.Result bad = new PodCommand.Result(2, "", "no\n", true);
         List<PodAnswer> all = List.of(
-                new PodAnswer("a", "one", Optional.of(bad), ""),
-                new PodAnswer("a", "two", Optional.of(good), ""),
-                new PodAnswer("b", "three", Optional.of(good), ""),
-                new PodAnswer("b", "four", Optional.empty(), "it is gone"));
+                new PodAnswer("a", "one", "cart", Optional.of(bad), ""),
+                new PodAnswer("a", "two", "cart", Optional.of(good), ""),
+                new PodAnswer("b", "three", "cart", Optional.of(good), ""),
+                new PodAnswer("b", "four", "cart", Optional.empty(), "it is gone"));
 
         assertThat(PodAnswer.grouped(all).stream().map(PodAnswer::words))
                 .containsExactly(
-                        "2 pods: [a] two; [b] three\nx",
-                        "1 pod: [a] one; exit code 2; there was more output than is kept\nno",
-                        "1 pod: [b] four\nit is gone");
+                        "2 pods: [a] two; [b] three; container cart\nx",
+                        "1 pod: [a] one; exit code 2; there was more output than is kept; container cart\nno",
+                        "1 pod: [b] four; container cart\nit is gone");
     }
 
     @Test
