@@ -71,6 +71,11 @@ public final class ServedClusters implements AutoCloseable {
                 .collect(Collectors.joining("---\n"));
     }
 
+    /** Makes a cluster unreachable for all later requests. */
+    void down(String cluster) {
+        served.run(() -> simulation.fleet().cluster(cluster).port().down());
+    }
+
     public String kubeconfig() {
         return served.kubeconfig();
     }
