@@ -32,11 +32,13 @@ import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Checks what {@code isolatePod} must never do. More seeds: {@code grey.isolationSeeds}, {@code grey.firstSeed}. */
@@ -88,6 +90,47 @@ class IsolationPropertiesTest {
                         .hasSize(1);
             }
         }
+    }
+
+    /** The write is delayed, so the release has decided on what it read before the isolation. */
+    @Test
+    void anIsolationBeforeAnyWriteOfAReleaseLeavesTheAppServing() {
+        for (int replicas = 1; replicas <= 2; replicas++) {
+            int write = 1;
+            while (isolateBeforeWrite(replicas, write)) {
+                write++;
+            }
+            assertThat(write).as("writes of a release, with its hand-over").isGreaterThan(8);
+        }
+    }
+
+    /** Returns false if the release has fewer writes. */
+    private static boolean isolateBeforeWrite(int replicas, int write) {
+        World world = new World(write, replicas);
+        AtomicInteger writes = new AtomicInteger();
+        Fault delay = Fault.always(
+                call -> call.write()
+                        && (call.kind() == Kind.DEPLOYMENT || call.kind() == Kind.REPLICA_SET)
+                        && writes.incrementAndGet() == write,
+                Fault.slow(Duration.ofSeconds(3)));
+        FaultyCluster.Active delayed = world.rig.ports.get(CLUSTER).begin(delay);
+        Release release =
+                world.rig.start(world.rig.specs("cart", Rig.pods(1), Rig.rest()).build());
+        world.rig.until(() -> delayed.hits() > 0 || release.result().isDone());
+        if (delayed.hits() == 0) {
+            return false;
+        }
+        world.pods("cart").stream()
+                .max(Comparator.comparing(PodState::created))
+                .ifPresent(newest -> world.new Step(newest.getMetadata().getName()).start());
+        world.rig.end(release);
+        world.rig.time.advance(Duration.ofMinutes(2));
+        assertThat(world.violations)
+                .as("%d replicas, write %d", replicas, write)
+                .isEmpty();
+        assertThat(world.rig.pods(CLUSTER, "cart:v2")).isGreaterThanOrEqualTo(replicas);
+        assertThat(world.server.list(Kind.DEPLOYMENT, Rig.NS, null)).hasSize(1);
+        return true;
     }
 
     @Test
@@ -289,9 +332,11 @@ class IsolationPropertiesTest {
             }
             for (int round = 0; round < 4; round++) {
                 advanceToSomeEvent();
-                for (int i = random.nextInt(3); i >= 0; i--) {
-                    startStep();
-                    world.rig.time.advance(Duration.ofMillis(random.nextInt(30)));
+                for (Pod pod : world.server.list(Kind.POD, Rig.NS, Selector.of(Map.of("app", "cart")))) {
+                    if (random.nextInt(4) > 0) {
+                        startStep(pod.getMetadata().getName());
+                    }
+                    world.rig.time.advance(Duration.ofMillis(random.nextInt(5)));
                 }
             }
             world.rig.time.advance(Duration.ofMinutes(2));
@@ -312,10 +357,8 @@ class IsolationPropertiesTest {
                     world.rig.time.elapsed().plusSeconds(1 + random.nextInt(40)));
         }
 
-        private void startStep() {
-            List<Pod> pods = world.server.list(Kind.POD, Rig.NS, null);
-            String pod = pods.get(random.nextInt(pods.size())).getMetadata().getName();
-            World.Step step = world.new Step(random.nextInt(4) == 0 ? "worst" : pod).start();
+        private void startStep(String pod) {
+            World.Step step = world.new Step(random.nextInt(6) == 0 ? "worst" : pod).start();
             steps.add(step);
             switch (random.nextInt(5)) {
                 case 0 -> step.life.dieAt(Fault.WRITES, 1 + random.nextInt(3), Moment.values()[random.nextInt(2)]);
