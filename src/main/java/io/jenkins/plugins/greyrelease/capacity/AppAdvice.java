@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What an app should request, in all its clusters alike: a release brings the same template to all of them.
@@ -25,6 +27,7 @@ import java.util.Objects;
  * @param needed what larger requests take in all clusters
  * @param remarks what somebody should know before believing it
  * @param scaledBy resources whose request changes although an autoscaler goes by percent of it
+ * @param basis what a release of the advice depends on
  * @param day cores of all pods
  */
 public record AppAdvice(
@@ -37,6 +40,7 @@ public record AppAdvice(
         Amounts needed,
         List<String> remarks,
         List<String> scaledBy,
+        AdviceBasis basis,
         DayProfile day) {
     /** Fewer hours say nothing about nights, or about days. */
     private static final int LEAST_HOURS = 24;
@@ -68,17 +72,14 @@ public record AppAdvice(
                     Amounts.NONE,
                     gaps,
                     List.of(),
+                    AdviceBasis.of(places, List.of()),
                     DayProfile.NONE);
         }
         Map<String, ContainerUsage> usage = new LinkedHashMap<>();
         places.forEach(each ->
                 each.usage().containers().forEach((name, used) -> usage.merge(name, used, ContainerUsage::and)));
-        List<ContainerAdvice> containers = places.stream()
-                .flatMap(each -> each.app().containers().keySet().stream())
-                .distinct()
-                .filter(usage::containsKey)
-                .map(name -> ContainerAdvice.of(name, had(places, name), usage.get(name)))
-                .toList();
+        List<ContainerAdvice> containers = containers(places, usage);
+        AdviceBasis basis = AdviceBasis.of(places, containers);
         List<String> scaledBy = scaledBy(places, containers);
         Change change = new Change();
         places.forEach(each -> change.add(each.app(), containers));
@@ -90,9 +91,50 @@ public record AppAdvice(
                 containers,
                 change.saved,
                 change.needed,
-                remarks(week, zone, places, usage, scaledBy),
+                remarks(week, zone, places, usage, scaledBy, basis),
                 scaledBy,
+                basis,
                 DayProfile.of(week, sum(places), zone));
+    }
+
+    private static List<ContainerAdvice> containers(List<Place> places, Map<String, ContainerUsage> usage) {
+        boolean guaranteed = places.stream().anyMatch(each -> each.app().guaranteed());
+        return names(places)
+                .filter(name ->
+                        usage.containsKey(name) && unmeasured(places, name).isEmpty())
+                .map(name -> ContainerAdvice.of(
+                        name, had(places, name), usage.get(name), killedAt(places, name), guaranteed))
+                .toList();
+    }
+
+    private static Stream<String> names(List<Place> places) {
+        return places.stream()
+                .flatMap(each -> each.app().containers().keySet().stream())
+                .distinct();
+    }
+
+    /** The clusters that run the container without reporting its memory. A missing series must not count as zero. */
+    private static List<String> unmeasured(List<Place> places, String container) {
+        return places.stream()
+                .filter(each -> each.app().pods() > 0 && each.app().containers().containsKey(container))
+                .filter(each -> each.usage()
+                                .containers()
+                                .getOrDefault(container, ContainerUsage.NONE)
+                                .memory()
+                        == 0)
+                .map(Place::cluster)
+                .toList();
+    }
+
+    /** The highest memory limit under which the container was killed; infinite if that is not known. */
+    private static double killedAt(List<Place> places, String container) {
+        return places.stream()
+                .flatMap(place -> place.usage().killedIn().getOrDefault(container, Set.of()).stream()
+                        .map(version -> place.app().versions().memoryLimits().getOrDefault(version, Map.of())))
+                .mapToDouble(limits -> limits.getOrDefault(container, 0.0))
+                .map(limit -> limit > 0 ? limit : Double.POSITIVE_INFINITY)
+                .max()
+                .orElse(Double.POSITIVE_INFINITY);
     }
 
     /** Why nothing is advised: a cluster of which nothing is known may need more than the others. */
@@ -146,8 +188,20 @@ public record AppAdvice(
     }
 
     private static List<String> remarks(
-            Week week, ZoneId zone, List<Place> places, Map<String, ContainerUsage> usage, List<String> scaledBy) {
+            Week week,
+            ZoneId zone,
+            List<Place> places,
+            Map<String, ContainerUsage> usage,
+            List<String> scaledBy,
+            AdviceBasis basis) {
         List<String> remarks = new ArrayList<>();
+        if (basis.losesGuarantee()) {
+            remarks.add("lower requests alone would change the QoS class from Guaranteed to Burstable");
+        }
+        names(places)
+                .filter(name -> !unmeasured(places, name).isEmpty())
+                .forEach(name -> remarks.add("no memory metrics of container " + name + " in "
+                        + String.join(", ", unmeasured(places, name))));
         usage.forEach((name, used) -> {
             if (used.killed() > 0) {
                 remarks.add(name + " was killed " + CountText.times(used.killed()) + " for too little memory");

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.capacity;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.capacity.CapacityReport.Read;
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -35,6 +36,7 @@ import java.util.stream.Collectors;
  * @param servers where the metrics of a cluster are
  * @param label by which a server tells clusters apart
  * @param namespace the only one to look at; empty: all that the fleet opens
+ * @param readsReplicaSets whether to read the limits of earlier versions, which needs the permissions of a release
  * @param status hears what is done next; what it throws ends the reading
  */
 public record CapacitySurvey(
@@ -42,6 +44,7 @@ public record CapacitySurvey(
         Function<FleetMember, MetricServer> servers,
         String label,
         Optional<String> namespace,
+        boolean readsReplicaSets,
         Consumer<String> status) {
 
     /** Reads these clusters; never fails. What could not be read is in the report. */
@@ -79,10 +82,14 @@ public record CapacitySurvey(
 
     private CompletableFuture<ClusterWorkloads> workloads(FleetMember member) {
         return list(member, Kind.DEPLOYMENT).thenCompose(deployments -> list(member, Kind.STATEFUL_SET)
-                .thenCompose(
-                        statefulSets -> list(member, Kind.DAEMON_SET).thenCompose(daemonSets -> list(member, Kind.HPA)
-                                .thenApply(autoscalers ->
-                                        ClusterWorkloads.of(deployments, statefulSets, daemonSets, autoscalers)))));
+                .thenCompose(statefulSets -> list(member, Kind.DAEMON_SET)
+                        .thenCompose(daemonSets -> list(member, Kind.HPA).thenCompose(autoscalers -> replicaSets(member)
+                                .thenApply(sets -> ClusterWorkloads.of(
+                                        deployments, statefulSets, daemonSets, autoscalers, sets))))));
+    }
+
+    private CompletableFuture<List<ReplicaSet>> replicaSets(FleetMember member) {
+        return readsReplicaSets ? list(member, Kind.REPLICA_SET) : CompletableFuture.completedFuture(List.of());
     }
 
     private <T extends HasMetadata> CompletableFuture<List<T>> list(FleetMember member, Kind<T> kind) {

@@ -8,9 +8,11 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -62,6 +64,7 @@ public record ClusterUsage(SortedMap<AppKey, AppUsage> apps, NodeUsage nodes) {
         private final Map<String, PodNames> deployments;
         private final Map<AppKey, Map<String, ContainerUsage>> containers = new HashMap<>();
         private final Map<AppKey, double[]> hours = new HashMap<>();
+        private final Map<AppKey, Map<String, Set<String>>> killedIn = new HashMap<>();
         /** When the pods of a version were seen first. */
         private final Map<AppKey, Map<String, Instant>> versions = new HashMap<>();
 
@@ -90,6 +93,11 @@ public record ClusterUsage(SortedMap<AppKey, AppUsage> apps, NodeUsage nodes) {
                                     each.labels().getOrDefault("container", ""),
                                     figure.usage(each.value()),
                                     ContainerUsage::and));
+                }
+                if (figure == UsageFigure.KILLED) {
+                    app(each.labels()).ifPresent(app -> killedIn.computeIfAbsent(app, none -> new HashMap<>())
+                            .computeIfAbsent(each.labels().getOrDefault("container", ""), none -> new HashSet<>())
+                            .add(each.labels().get(UsageQueries.VERSION)));
                 }
             }
         }
@@ -124,7 +132,8 @@ public record ClusterUsage(SortedMap<AppKey, AppUsage> apps, NodeUsage nodes) {
                     new AppUsage(
                             containers.getOrDefault(app, Map.of()),
                             Arrays.stream(cores).boxed().toList(),
-                            List.copyOf(versions.get(app).values()))));
+                            List.copyOf(versions.get(app).values()),
+                            killedIn.getOrDefault(app, Map.of()))));
             return all;
         }
     }

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.capacity;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.jenkins.plugins.greyrelease.kube.PodResources;
@@ -28,7 +29,8 @@ record ClusterWorkloads(List<DeployedApp> apps, Amounts requests, Amounts limits
             List<Deployment> deployments,
             List<StatefulSet> statefulSets,
             List<DaemonSet> daemonSets,
-            List<HorizontalPodAutoscaler> autoscalers) {
+            List<HorizontalPodAutoscaler> autoscalers,
+            List<ReplicaSet> sets) {
         Total total = new Total();
         total.add(deployments, each -> each.getSpec().getTemplate().getSpec(), Workloads::replicas);
         total.add(statefulSets, each -> each.getSpec().getTemplate().getSpec(), each -> Optional.ofNullable(
@@ -41,7 +43,7 @@ record ClusterWorkloads(List<DeployedApp> apps, Amounts requests, Amounts limits
         List<DeployedApp> apps = deployments.stream()
                 // the pods of a release under way are the app's own
                 .filter(each -> !Workloads.isCanary(each))
-                .map(each -> DeployedApp.of(each, autoscalers))
+                .map(each -> DeployedApp.of(each, autoscalers, sets))
                 .toList();
         return new ClusterWorkloads(apps, total.requests, total.limits);
     }

@@ -26,9 +26,15 @@ public record ContainerAdvice(
     static final double MEBIBYTE = 1L << 20;
     private static final double LEAST_MEMORY = 32 * MEBIBYTE;
 
-    /** @param had what it may have in each cluster */
-    static ContainerAdvice of(String name, Collection<Resources> had, ContainerUsage usage) {
-        double limit = most(had, each -> each.limits().memory());
+    /**
+     * @param had what it may have in each cluster
+     * @param killedAt the highest memory limit under which it was killed; infinite if that is not known
+     * @param guaranteed whether the pods have the QoS class Guaranteed in a cluster
+     */
+    static ContainerAdvice of(
+            String name, Collection<Resources> had, ContainerUsage usage, double killedAt, boolean guaranteed) {
+        // A limit that was raised after the kill must not be raised again by each run in the same week.
+        double limit = Math.min(killedAt, most(had, each -> each.limits().memory()));
         double memory = usage.memory();
         boolean killed = usage.killed() > 0 && limit > 0;
         double needed = killed ? Math.max(memory, limit * MORE_THAN_LIMIT) : memory;
@@ -37,7 +43,9 @@ public record ContainerAdvice(
                 most(had, each -> each.requests().cpu()),
                 usage.cpu(),
                 usage.cpu(),
-                roundedUp(usage.cpu(), LEAST_CPU, LEAST_CPU));
+                guaranteed && outgrowsWholeCores(had, usage)
+                        ? Math.ceil(usage.cpu() * NEARLY)
+                        : roundedUp(usage.cpu(), LEAST_CPU, LEAST_CPU));
         ResourceAdvice bytes = ResourceAdvice.of(
                 least(had, Amounts::memory),
                 most(had, each -> each.requests().memory()),
@@ -51,6 +59,17 @@ public record ContainerAdvice(
                 new Amounts(raised(had, Amounts::cpu, cpu), raised(had, Amounts::memory, bytes)),
                 had.stream().anyMatch(Resources::sidecar),
                 had.stream().map(Resources::limits).distinct().count() > 1);
+    }
+
+    /** Only whole cores are assigned exclusively, so a larger request must be a whole number too. */
+    private static boolean outgrowsWholeCores(Collection<Resources> had, ContainerUsage usage) {
+        return had.stream().allMatch(each -> each.requests().cpu() % 1 == 0) && least(had, Amounts::cpu) < usage.cpu();
+    }
+
+    /** Whether a request would be below this limit, which equals the request now. */
+    boolean fallsBelow(Amounts limit) {
+        return cpu.changes() && cpu.advised() < limit.cpu() * NEARLY
+                || memory.changes() && memory.advised() < limit.memory() * NEARLY;
     }
 
     private static double least(Collection<Resources> had, ToDoubleFunction<Amounts> which) {

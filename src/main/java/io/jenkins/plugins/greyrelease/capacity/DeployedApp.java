@@ -4,16 +4,19 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
 import io.jenkins.plugins.greyrelease.kube.PodResources;
+import io.jenkins.plugins.greyrelease.manifest.TemplatePatch;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -25,8 +28,16 @@ import java.util.stream.Stream;
  * @param pods that it wants
  * @param containers by name, in the order of the template, sidecars first; other init containers are over soon
  * @param scaledBy resources whose use in percent of the request an autoscaler goes by, such as {@code cpu}
+ * @param guaranteed whether its pods have the QoS class Guaranteed because of the resources of their containers
+ * @param versions what it runs and ran
  */
-record DeployedApp(AppKey key, int pods, Map<String, Resources> containers, List<String> scaledBy) {
+record DeployedApp(
+        AppKey key,
+        int pods,
+        Map<String, Resources> containers,
+        List<String> scaledBy,
+        boolean guaranteed,
+        Versions versions) {
     DeployedApp {
         containers = Collections.unmodifiableMap(new LinkedHashMap<>(containers));
         scaledBy = List.copyOf(scaledBy);
@@ -37,31 +48,68 @@ record DeployedApp(AppKey key, int pods, Map<String, Resources> containers, List
      *
      * @param sidecar whether it stands among the init containers
      */
-    record Resources(Amounts requests, Amounts limits, boolean sidecar) {}
+    record Resources(Amounts requests, Amounts limits, boolean sidecar) {
+        boolean isGuaranteed() {
+            return limits.cpu() > 0 && limits.memory() > 0 && requests.equals(limits);
+        }
+    }
 
-    /** @param autoscalers of its namespace, or of all */
-    static DeployedApp of(Deployment deployment, List<HorizontalPodAutoscaler> autoscalers) {
+    /**
+     * The versions of an app.
+     *
+     * @param sizing {@link TemplatePatch#sizing} of the current template
+     * @param release the id of the release in progress; empty if there is none
+     * @param memoryLimits by the prefix of the names of a version's pods, then by container; empty if not read
+     */
+    record Versions(String sizing, String release, Map<String, Map<String, Double>> memoryLimits) {}
+
+    /**
+     * @param autoscalers of its namespace, or of all
+     * @param sets likewise
+     */
+    static DeployedApp of(Deployment deployment, List<HorizontalPodAutoscaler> autoscalers, List<ReplicaSet> sets) {
         AppKey key = new AppKey(
                 deployment.getMetadata().getNamespace(),
                 deployment.getMetadata().getName());
         PodSpec spec = deployment.getSpec().getTemplate().getSpec();
-        Map<String, Resources> containers = new LinkedHashMap<>();
-        Stream.concat(
-                        Objects.requireNonNullElse(spec.getInitContainers(), List.<Container>of()).stream()
-                                .filter(PodResources::isSidecar),
-                        spec.getContainers().stream())
-                .forEach(each -> containers.put(each.getName(), resources(each)));
+        Map<String, Map<String, Double>> memoryLimits = new HashMap<>();
+        for (ReplicaSet set : sets) {
+            if (Workloads.owns(deployment, set)) {
+                Map<String, Double> limits = new HashMap<>();
+                containers(set.getSpec().getTemplate().getSpec())
+                        .forEach((name, each) -> limits.put(name, each.limits().memory()));
+                memoryLimits.put(set.getMetadata().getName() + "-", limits);
+            }
+        }
         return new DeployedApp(
                 key,
-                Workloads.replicas(deployment),
-                containers,
+                // During a release the canary has some of the pods, or all.
+                Workloads.desired(deployment, Optional.empty()),
+                containers(spec),
                 autoscalers.stream()
                         .filter(hpa -> scales(hpa, key))
                         .flatMap(hpa -> Optional.ofNullable(hpa.getSpec().getMetrics()).orElse(List.of()).stream())
                         .flatMap(metric -> byRequest(metric).stream())
                         .collect(Collectors.toCollection(TreeSet::new))
                         .stream()
-                        .toList());
+                        .toList(),
+                spec.getResources() == null
+                        && all(spec).map(DeployedApp::resources).allMatch(Resources::isGuaranteed),
+                new Versions(
+                        TemplatePatch.sizing(deployment.getSpec().getTemplate()),
+                        Workloads.label(deployment, ReleaseLabels.RELEASE),
+                        memoryLimits));
+    }
+
+    private static Stream<Container> all(PodSpec spec) {
+        return Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream());
+    }
+
+    private static Map<String, Resources> containers(PodSpec spec) {
+        Map<String, Resources> containers = new LinkedHashMap<>();
+        Stream.concat(spec.getInitContainers().stream().filter(PodResources::isSidecar), spec.getContainers().stream())
+                .forEach(each -> containers.put(each.getName(), resources(each)));
+        return containers;
     }
 
     /** A container that has only limits requests as much. */

@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
+import io.jenkins.plugins.greyrelease.kube.PodResources;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
 import io.jenkins.plugins.greyrelease.runtime.ProcessNames;
 import io.jenkins.plugins.greyrelease.yaml.KubernetesValues;
@@ -31,8 +33,9 @@ import java.util.stream.Stream;
  * the change stands below {@code spec.template}.
  *
  * @param json what stands there; the same patch is the same text
+ * @param basis the {@link #sizing} of each template that the patch was computed for; empty if it fits any template
  */
-public record TemplatePatch(String json) {
+public record TemplatePatch(String json, Set<String> basis) {
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .build();
@@ -43,6 +46,10 @@ public record TemplatePatch(String json) {
 
     /** What instructions of a patch begin with, such as {@code $patch: delete}. */
     private static final String DIRECTIVE = "$";
+
+    public TemplatePatch {
+        basis = Set.copyOf(basis);
+    }
 
     /**
      * Reads YAML or JSON.
@@ -76,7 +83,7 @@ public record TemplatePatch(String json) {
             throw new ManifestException(List.of(name + ": changes nothing; it needs a change below spec.template, such"
                     + " as {\"spec\": {\"template\": {\"spec\": {\"priorityClassName\": \"high\"}}}}"));
         }
-        return new TemplatePatch(text(template));
+        return new TemplatePatch(text(template), Set.of());
     }
 
     /** Says what is wrong, but for what only patches have. */
@@ -131,6 +138,32 @@ public record TemplatePatch(String json) {
         }
     }
 
+    /** A hash of the names, images, requests and limits of a template's containers. */
+    public static String sizing(PodTemplateSpec template) {
+        StringBuilder text = new StringBuilder();
+        Stream.concat(template.getSpec().getInitContainers().stream(), template.getSpec().getContainers().stream())
+                .forEach(container -> {
+                    PodSpec alone =
+                            new PodSpecBuilder().withContainers(container).build();
+                    text.append(container.getName()).append(' ').append(container.getImage());
+                    for (var amounts : List.of(PodResources.requests(alone), PodResources.limits(alone))) {
+                        amounts.forEach((resource, amount) -> text.append(' ')
+                                .append(resource)
+                                .append('=')
+                                .append(amount.stripTrailingZeros().toPlainString()));
+                        text.append(';');
+                    }
+                });
+        return Hashes.sha256(text.toString()).substring(0, 16);
+    }
+
+    /** Whether the patch would change a template other than those that it was computed for. */
+    public boolean isOutdatedFor(PodTemplateSpec template) {
+        return !basis.isEmpty()
+                && !basis.contains(sizing(template))
+                && !sizing(applied(template)).equals(sizing(template));
+    }
+
     /** Ten hexadecimal digits, equal for equal patches. */
     public String hash() {
         return Hashes.sha256(json).substring(0, 10);
@@ -168,7 +201,7 @@ public record TemplatePatch(String json) {
         ObjectNode tree = tree();
         containers(tree).filter(each -> each.path(IMAGE).isTextual()).forEach(each -> ((ObjectNode) each)
                 .put(IMAGE, other.apply(each.path(IMAGE).asText())));
-        return new TemplatePatch(text(tree));
+        return new TemplatePatch(text(tree), basis);
     }
 
     private static Stream<JsonNode> containers(JsonNode template) {

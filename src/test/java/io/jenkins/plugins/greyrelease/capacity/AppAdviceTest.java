@@ -41,13 +41,70 @@ class AppAdviceTest {
     }
 
     private Place place(String cluster, int pods, double memory) {
+        return place(cluster, pods, new Resources(new Amounts(1, memory * GIB), Amounts.NONE, false), Map.of());
+    }
+
+    private Place place(String cluster, int pods, Resources has, Map<String, Map<String, Double>> limits) {
         ClusterUsage usage = ClusterUsage.of(WEEK, List.of(CART), days);
-        Resources has = new Resources(new Amounts(1, memory * GIB), Amounts.NONE, false);
+        DeployedApp.Versions versions = new DeployedApp.Versions("", "", limits);
         return new Place(
                 cluster,
-                new DeployedApp(CART, pods, Map.of("cart", has), List.of()),
+                new DeployedApp(CART, pods, Map.of("cart", has), List.of(), has.isGuaranteed(), versions),
                 usage.apps().getOrDefault(CART, AppUsage.NONE),
                 usage.nodes());
+    }
+
+    private AppAdvice ofGuaranteed(double cpu, double memory, Map<String, Map<String, Double>> limits) {
+        Amounts both = new Amounts(cpu, memory * GIB);
+        return AppAdvice.of(WEEK, ZoneOffset.UTC, List.of(place("a", 2, new Resources(both, both, false), limits)));
+    }
+
+    private void reported(UsageFigure figure, double value) {
+        Map<String, String> labels = Map.of("namespace", "shop", "version", OLD, "container", "cart");
+        days.add(new DayAnswers(Map.of(figure, List.of(new Series(labels, value))), List.of(), List.of()));
+    }
+
+    @Test
+    void guaranteedPodsGrowInWholeCoresAndAreNotShrunkSilently() {
+        day(6, OLD, 2, 0, 24);
+        reported(UsageFigure.CPU, 2.3);
+        AppAdvice larger = ofGuaranteed(2, 2.5, Map.of());
+        assertThat(larger.basis().losesGuarantee()).isFalse();
+        assertThat(larger.containers().get(0).cpu().advised()).isEqualTo(3);
+        assertThat(larger.containers().get(0).limits().cpu()).isEqualTo(3);
+
+        AppAdvice smaller = ofGuaranteed(2, 8, Map.of());
+        assertThat(smaller.basis().losesGuarantee()).isTrue();
+        assertThat(smaller.remarks()).anyMatch(remark -> remark.endsWith("from Guaranteed to Burstable"));
+    }
+
+    @Test
+    void oneKillRaisesTheLimitOnce() {
+        day(6, OLD, 1.5, 0, 24);
+        reported(UsageFigure.KILLED, 1);
+        Map<String, Map<String, Double>> limits = Map.of(OLD, Map.of("cart", 2 * GIB));
+        double raised = ofGuaranteed(1, 2, limits).containers().get(0).limits().memory();
+        assertThat(AmountText.memory(raised)).isEqualTo("2600Mi");
+        assertThat(ofGuaranteed(1, raised / GIB, limits).changes()).isFalse();
+    }
+
+    @Test
+    void missingMemoryMetricsDoNotCountAsZero() {
+        day(6, OLD, Double.NaN, 0, 24);
+        AppAdvice advice = AppAdvice.of(WEEK, ZoneOffset.UTC, List.of(place("a", 10, 4)));
+        assertThat(advice.containers()).isEmpty();
+        assertThat(advice.remarks()).contains("no memory metrics of container cart in a");
+    }
+
+    @Test
+    void metricsThatEndedMoreThanADayAgoAreStale() {
+        day(5, OLD, 2, 0, 24);
+        Place stale = place("a", 10, 4);
+        day(6, OLD, 2, 0, 1);
+        assertThat(AppAdvice.of(WEEK, ZoneOffset.UTC, List.of(stale, place("b", 10, 4)))
+                        .basis()
+                        .staleClusters())
+                .containsExactly("a");
     }
 
     @Test

@@ -19,7 +19,8 @@ class ContainerAdviceTest {
     }
 
     private static ContainerAdvice advice(List<Resources> had, double cpu, double memory, int killed) {
-        return ContainerAdvice.of("cart", had, new ContainerUsage(cpu, memory * MIB, 0, killed, killed));
+        return ContainerAdvice.of(
+                "cart", had, new ContainerUsage(cpu, memory * MIB, 0, killed, killed), Double.POSITIVE_INFINITY, false);
     }
 
     @Test

@@ -38,6 +38,11 @@ final class PatchedTemplate {
                     "patch: leaves the pods without a container; a patch has the fields that change, and no others");
             return Optional.empty();
         }
+        if (patch.isOutdatedFor(before)) {
+            problems.add("the images or resources of " + stable.getMetadata().getName() + " have changed since the"
+                    + " advice was computed, and the advice would overwrite that change. Run capacityAdvice again");
+            return Optional.empty();
+        }
         Problems mine = new Problems();
         after.getSpec().getContainers().stream()
                 .filter(container -> container.getImage() == null)

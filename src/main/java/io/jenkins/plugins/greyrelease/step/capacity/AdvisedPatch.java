@@ -4,15 +4,17 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.jenkins.plugins.greyrelease.capacity.AppAdvice;
 import io.jenkins.plugins.greyrelease.capacity.CapacityReport;
 import io.jenkins.plugins.greyrelease.capacity.CapacityTable;
-import io.jenkins.plugins.greyrelease.capacity.ContainerAdvice;
 import io.jenkins.plugins.greyrelease.capacity.RequestPatch;
 import io.jenkins.plugins.greyrelease.capacity.Week;
 import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
+import io.jenkins.plugins.greyrelease.manifest.TemplatePatch;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.UnreachableException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The patch that {@code capacityAdvice} releases with {@code apply}. */
@@ -21,6 +23,8 @@ public final class AdvisedPatch {
     public static final String KEY = "capacityAdvice";
 
     private static final String KEPT = "advised";
+    /** A step that an earlier version started has not stored this. */
+    private static final String KEPT_BASIS = "advisedFor";
 
     private AdvisedPatch() {}
 
@@ -28,22 +32,38 @@ public final class AdvisedPatch {
      * Asks clusters and Prometheus what the app should request. A step that runs again after a restart gets what was
      * found before: the same must be released.
      *
-     * @return as JSON; fails with a {@link RefusedException} if nothing is to be released, or too little is known
+     * @return fails with a {@link RefusedException} if nothing is to be released, or too little is known
      */
-    public static CompletableFuture<String> of(StepEnvironment host, CapacityAdviceArgs args) {
-        return host.kept(KEPT).map(CompletableFuture::completedFuture).orElseGet(() -> advised(host, args)
-                .thenCompose(patch -> host.keep(KEPT, patch).thenApply(done -> patch)));
+    public static CompletableFuture<TemplatePatch> of(StepEnvironment host, CapacityAdviceArgs args) {
+        Optional<String> kept = host.kept(KEPT);
+        if (kept.isPresent()) {
+            List<String> basis =
+                    host.kept(KEPT_BASIS).map(text -> List.of(text.split(" "))).orElse(List.of());
+            return CompletableFuture.completedFuture(patch(kept.get(), basis));
+        }
+        return advised(host, args).thenCompose(advice -> {
+            CapacityTable.changes(List.of(advice)).forEach(host::log);
+            String json = json(advice);
+            List<String> basis = advice.basis().sizings();
+            return host.keep(KEPT_BASIS, String.join(" ", basis))
+                    .thenCompose(done -> host.keep(KEPT, json))
+                    .thenApply(done -> patch(json, basis));
+        });
     }
 
-    private static CompletableFuture<String> advised(StepEnvironment host, CapacityAdviceArgs args) {
+    private static TemplatePatch patch(String json, List<String> basis) {
+        return new TemplatePatch(TemplatePatch.read("patch", json).json(), Set.copyOf(basis));
+    }
+
+    private static CompletableFuture<AppAdvice> advised(StepEnvironment host, CapacityAdviceArgs args) {
         String app = args.app().orElseThrow();
         return ClusterChoice.running(host.fleet(), args.clusters(), args.namespace(), app)
                 .thenCompose(members -> CapacityAdviceRun.survey(host, args, status -> {})
                         .of(members, Week.until(host.scheduler().now()), args.zone()))
-                .thenApply(report -> patch(host, report, args.namespace() + "/" + app));
+                .thenApply(report -> releasable(report, args.namespace() + "/" + app));
     }
 
-    private static String patch(StepEnvironment host, CapacityReport report, String app) {
+    private static AppAdvice releasable(CapacityReport report, String app) {
         if (!report.missing().isEmpty()) {
             StringBuilder why = new StringBuilder("nobody knows what " + app + " needs in all its clusters");
             report.missing()
@@ -55,28 +75,52 @@ public final class AdvisedPatch {
                 .filter(each -> each.app().words().equals(app))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException("there is no Deployment " + app + " in the clusters"));
+        Optional<String> obstacle = obstacle(advice, app);
+        if (obstacle.isEmpty()) {
+            return advice;
+        }
+        // After a kill the template may fit already, although the release has not ended.
+        List<String> releases = advice.basis().releases();
+        throw new RefusedException(
+                releases.isEmpty()
+                        ? obstacle.get()
+                        : "release " + String.join(", ", releases) + " of " + app + " is in progress. Wait until it"
+                                + " has ended, or continue it with 'grey resume --app " + app + "'");
+    }
+
+    private static Optional<String> obstacle(AppAdvice advice, String app) {
         if (advice.containers().isEmpty()) {
-            throw new RefusedException("no advice for " + app + ": " + String.join("; ", advice.remarks()));
+            return Optional.of("no advice for " + app + ": " + String.join("; ", advice.remarks()));
         }
         if (!advice.changes()) {
-            throw new RefusedException("what " + app + " requests fits what it used; there is nothing to release");
+            return Optional.of("what " + app + " requests fits what it used; there is nothing to release");
+        }
+        if (!advice.basis().staleClusters().isEmpty()) {
+            return Optional.of("Prometheus has no metrics of " + app + " from the last 24 hours in "
+                    + String.join(", ", advice.basis().staleClusters())
+                    + ", so the advice may be outdated. Restore the metrics and run the step again");
+        }
+        if (advice.basis().losesGuarantee()) {
+            return Optional.of("the pods of " + app + " have the QoS class Guaranteed, and the advised requests would"
+                    + " make them Burstable: they would lose exclusive cores and be evicted sooner. To accept that, or"
+                    + " to lower the limits too, release the change with canaryBatch(patch:). The advised patch is "
+                    + json(advice));
         }
         if (!advice.scaledBy().isEmpty()) {
-            throw new RefusedException("the autoscaler of " + app + " goes by percent of the requested "
+            return Optional.of("the autoscaler of " + app + " goes by percent of the requested "
                     + String.join(" and ", advice.scaledBy())
                     + ": another request would change how much each pod has to"
                     + " do. Give the autoscaler an amount for each pod instead, such as hpaPolicy(cpu: '300m')");
         }
-        advice.containers().stream()
+        return advice.containers().stream()
                 .filter(each -> each.uneven()
                         && (each.limits().cpu() > 0 || each.limits().memory() > 0))
-                .map(ContainerAdvice::name)
                 .findFirst()
-                .ifPresent(name -> {
-                    throw new RefusedException(name + " needs a higher limit, and its limits differ between clusters;"
-                            + " release 'patch' in each cluster with canaryBatch");
-                });
-        CapacityTable.changes(List.of(advice)).forEach(host::log);
+                .map(each -> each.name() + " needs a higher limit, and its limits differ between clusters;"
+                        + " release 'patch' in each cluster with canaryBatch");
+    }
+
+    private static String json(AppAdvice advice) {
         try {
             return ManifestJson.MAPPER.writeValueAsString(RequestPatch.of(advice));
         } catch (JsonProcessingException e) {

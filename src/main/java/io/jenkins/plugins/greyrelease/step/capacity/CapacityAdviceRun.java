@@ -74,6 +74,7 @@ final class CapacityAdviceRun implements RunningTask {
                 member -> telling(servers.of(member.name(), member.spec().idc()), host),
                 args.clusterLabel(),
                 Optional.of(args.namespace()).filter(name -> !name.isEmpty()),
+                args.app().isPresent(),
                 status);
     }
 

@@ -43,7 +43,7 @@ public sealed interface PatchArgument {
     record Advised(CapacityAdviceArgs args) implements PatchArgument {
         @Override
         public CompletableFuture<TemplatePatch> read(StepEnvironment host) {
-            return AdvisedPatch.of(host, args).thenApply(patch -> TemplatePatch.read(NAME, patch));
+            return AdvisedPatch.of(host, args);
         }
     }
 

@@ -1,0 +1,46 @@
+package io.jenkins.plugins.greyrelease.capacity;
+
+import java.util.List;
+
+/**
+ * The facts that decide whether the advice for an app may be released.
+ *
+ * @param sizings {@link TemplatePatch#sizing} of the app's template in each cluster
+ * @param releases the ids of the app's releases in progress
+ * @param staleClusters clusters that run the app and have no metrics of it from the last day
+ * @param losesGuarantee whether the advised requests would turn Guaranteed pods into Burstable ones
+ */
+public record AdviceBasis(
+        List<String> sizings, List<String> releases, List<String> staleClusters, boolean losesGuarantee) {
+    public AdviceBasis {
+        sizings = List.copyOf(sizings);
+        releases = List.copyOf(releases);
+        staleClusters = List.copyOf(staleClusters);
+    }
+
+    static AdviceBasis of(List<AppAdvice.Place> places, List<ContainerAdvice> containers) {
+        return new AdviceBasis(
+                places.stream()
+                        .map(each -> each.app().versions().sizing())
+                        .distinct()
+                        .toList(),
+                places.stream()
+                        .map(each -> each.app().versions().release())
+                        .filter(id -> !id.isEmpty())
+                        .distinct()
+                        .toList(),
+                places.stream()
+                        .filter(each -> each.app().pods() > 0 && !each.usage().isRecent())
+                        .map(AppAdvice.Place::cluster)
+                        .toList(),
+                places.stream().anyMatch(each -> losesGuarantee(each.app(), containers)));
+    }
+
+    private static boolean losesGuarantee(DeployedApp app, List<ContainerAdvice> containers) {
+        return app.guaranteed()
+                && containers.stream()
+                        .filter(each -> app.containers().containsKey(each.name()))
+                        .anyMatch(each -> each.fallsBelow(
+                                app.containers().get(each.name()).limits()));
+    }
+}

@@ -1,0 +1,252 @@
+package io.jenkins.plugins.greyrelease.step.capacity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.http.RetryPolicy;
+import io.jenkins.plugins.greyrelease.http.RetryingClient;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.manifest.TemplatePatch;
+import io.jenkins.plugins.greyrelease.release.Release;
+import io.jenkins.plugins.greyrelease.release.ReleaseResult;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
+import io.jenkins.plugins.greyrelease.release.Rig;
+import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
+import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
+import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess.Moment;
+import io.jenkins.plugins.greyrelease.simulator.fault.Fault;
+import io.jenkins.plugins.greyrelease.simulator.service.FakeNetwork;
+import io.jenkins.plugins.greyrelease.simulator.service.StandInMetrics;
+import io.jenkins.plugins.greyrelease.step.FakeHost;
+import io.jenkins.plugins.greyrelease.step.FakeServices;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
+import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Checks what {@code capacityAdvice(apply:)} must never do. More seeds: {@code grey.adviceSeeds}. */
+class AppliedAdvicePropertiesTest {
+    private static final String URL = "https://prometheus.example";
+
+    @Test
+    void adviceBesideOtherAdviceReleasesAndKillsChangesOnlyWhatItMeasured() {
+        long first = Long.getLong("grey.firstSeed", 0);
+        int applied = 0;
+        for (long seed = first; seed < first + Long.getLong("grey.adviceSeeds", 25); seed++) {
+            try {
+                applied += run(seed);
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
+        }
+        assertThat(applied).isPositive();
+    }
+
+    /** Returns the number of templates that advice has changed. */
+    private static int run(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        World world = new World(seed, List.of("1", "2", "4").get(random.nextInt(3)));
+        List<World.Apply> steps = new ArrayList<>(List.of(world.new Apply()));
+        for (int i = 0; i < 8; i++) {
+            World.Apply step = steps.get(random.nextInt(steps.size()));
+            switch (random.nextInt(6)) {
+                case 0 -> steps.add(world.new Apply());
+                case 1 -> world.releaseOtherVersion(i + 2);
+                case 2 -> {
+                    step.start();
+                    step.life.dieAt(Fault.WRITES, 1 + random.nextInt(60), Moment.values()[random.nextInt(2)]);
+                }
+                default -> step.start();
+            }
+            world.rig.time.advance(Duration.ofMillis(random.nextInt(random.nextBoolean() ? 500 : 300_000)));
+        }
+        world.rig.time.advance(Duration.ofMinutes(20));
+        for (World.Apply step : steps) {
+            if (step.release != null && !step.life.alive()) {
+                step.start();
+                world.rig.time.advance(Duration.ofMinutes(20));
+            }
+        }
+        assertThat(world.violations).isEmpty();
+        for (String cluster : world.rig.servers.keySet()) {
+            assertThat(world.rig.servers.get(cluster).list(Kind.DEPLOYMENT, Rig.NS, null))
+                    .as(world.rig::tail)
+                    .hasSize(1);
+        }
+        return world.applied;
+    }
+
+    @Test
+    void adviceDoesNotOverwriteANewerRelease() {
+        World world = new World(1, "4");
+        World.Apply step = world.new Apply();
+        world.rig.end(world.releaseOtherVersion(2));
+        step.start();
+        ReleaseResult result = world.rig.end(step.release);
+        assertThat(result.outcome()).isEqualTo(ReleaseResult.Outcome.REFUSED);
+        assertThat(result.reason()).contains("have changed since the advice was computed");
+    }
+
+    @Test
+    void guaranteedPodsAreNotMadeBurstable() {
+        World world = new World(1, "1");
+        assertThat(world.new Apply().rejection).contains("QoS class Guaranteed", "Burstable", "\"cpu\":\"500m\"");
+    }
+
+    /** Two clusters with an app that requests one core, and a Prometheus that reports half of each request. */
+    private static final class World {
+        final Rig rig;
+        final List<String> violations = new ArrayList<>();
+        int applied;
+        private final StandInMetrics metrics;
+        /** The images that ran when advice was computed, by the advised CPU request. */
+        private final Map<String, Set<String>> measured = new HashMap<>();
+
+        /** @param limit in cores and GiB; 1 makes the pods Guaranteed */
+        World(long seed, String limit) {
+            rig = new Rig(seed, "a", "b");
+            for (ApiServer server : rig.servers.values()) {
+                Deployment app = Rig.deployment("cart", 2, "cart:v1");
+                container(app)
+                        .setResources(new ResourceRequirementsBuilder()
+                                .withRequests(Map.of("cpu", new Quantity("1"), "memory", new Quantity("1Gi")))
+                                .withLimits(Map.of("cpu", new Quantity(limit), "memory", new Quantity(limit + "Gi")))
+                                .build());
+                rig.app(server.cluster(), app);
+                server.observe(change -> {
+                    if (change.before() instanceof Deployment before && change.after() instanceof Deployment after) {
+                        check(container(before), container(after));
+                    }
+                });
+            }
+            rig.time.advance(Duration.ofMinutes(2));
+            metrics = new StandInMetrics(
+                    rig.time,
+                    namespace -> rig.servers.values().stream()
+                            .flatMap(server -> server.list(Kind.POD, namespace, null).stream())
+                            .toList(),
+                    Set.of());
+        }
+
+        private static Container container(Deployment app) {
+            return app.getSpec().getTemplate().getSpec().getContainers().get(0);
+        }
+
+        /** The other releases always change the image, so each other change of a template comes from advice. */
+        private void check(Container before, Container after) {
+            if (before.equals(after) || !before.getImage().equals(after.getImage())) {
+                return;
+            }
+            applied++;
+            ResourceRequirements old = before.getResources();
+            ResourceRequirements now = after.getResources();
+            if (!new ContainerBuilder(after).withResources(old).build().equals(before)) {
+                violations.add("changed more than resources: " + after);
+            }
+            if (old.getRequests().equals(old.getLimits()) && !now.getRequests().equals(now.getLimits())) {
+                violations.add("ended the class Guaranteed: " + now);
+            }
+            old.getLimits().forEach((resource, limit) -> {
+                if (now.getLimits().get(resource).compareTo(limit) < 0) {
+                    violations.add("lowered the limit of " + resource);
+                }
+            });
+            String cpu = now.getRequests().get("cpu").toString();
+            if (!measured.getOrDefault(cpu, Set.of()).contains(after.getImage())) {
+                violations.add("applied " + cpu + " to " + after.getImage() + ", for which it was not computed");
+            }
+        }
+
+        /** Releases a version that needs more CPU. */
+        Release releaseOtherVersion(int version) {
+            TemplatePatch patch = TemplatePatch.read("patch", """
+                    spec: {template: {spec: {containers: [{name: server, image: 'cart:v%d',
+                      resources: {requests: {cpu: %dm}, limits: {cpu: 4}}}]}}}
+                    """.formatted(version, 1000 + 100 * version));
+            ReleaseSpec spec = rig.specs("cart", Rig.pods(1), Rig.rest())
+                    .build()
+                    .with(new ReleaseSpec.Change.Patched(Optional.empty(), patch));
+            return rig.rollouts(new ControllerProcess()).start(spec, rig, IfBusy.REFUSE);
+        }
+
+        /** One call of the step. It computes its advice at once and releases it later, as after a confirmation. */
+        final class Apply {
+            private final FakeHost host = new FakeHost(rig.fleet(new ControllerProcess()), rig.time);
+            ControllerProcess life = new ControllerProcess();
+            Release release;
+            String rejection = "";
+
+            Apply() {
+                FakeNetwork network = new FakeNetwork(rig.time).with(URL, metrics.site("prometheus"));
+                host.services = FakeServices.prometheus(
+                        URL, new RetryingClient(network, rig.time, host.ids(), RetryPolicy.USUAL));
+                Set<String> images = images();
+                spec().ifPresent(spec -> {
+                    images.addAll(images());
+                    PodTemplateSpec advised = spec.change()
+                            .patch()
+                            .orElseThrow()
+                            .applied(rig.stable("a", "cart").getSpec().getTemplate());
+                    Quantity cpu = advised.getSpec()
+                            .getContainers()
+                            .get(0)
+                            .getResources()
+                            .getRequests()
+                            .get("cpu");
+                    measured.computeIfAbsent(cpu.toString(), none -> new HashSet<>())
+                            .addAll(images);
+                });
+            }
+
+            private Set<String> images() {
+                return rig.servers.keySet().stream()
+                        .map(cluster -> container(rig.stable(cluster, "cart")).getImage())
+                        .collect(Collectors.toCollection(HashSet::new));
+            }
+
+            private Optional<ReleaseSpec> spec() {
+                Map<String, Object> given = CapacityAdviceArgs.from(Map.of("apply", "shop/cart"))
+                        .canaryBatch()
+                        .orElseThrow();
+                CompletableFuture<ReleaseSpec> spec =
+                        ReleaseRequest.of(StepCatalog.CANARY_BATCH, given).spec(host);
+                rig.until(spec::isDone);
+                try {
+                    return Optional.of(spec.join());
+                } catch (CompletionException e) {
+                    assertThat(e).hasCauseInstanceOf(RefusedException.class);
+                    rejection = e.getCause().getMessage();
+                    return Optional.empty();
+                }
+            }
+
+            /** Starts the release, or kills its process and resumes it from the step's notes. */
+            void start() {
+                life.die();
+                life = new ControllerProcess();
+                if (rejection.isEmpty()) {
+                    release = rig.rollouts(life).start(spec().orElseThrow(), rig, IfBusy.REFUSE);
+                }
+            }
+        }
+    }
+}
