@@ -50,12 +50,18 @@ final class NodeLabelsCommand implements Callable<Integer> {
     @Option(names = "--apply", description = "Changes the nodes. Without it the changes are only shown.")
     private boolean apply;
 
+    @Option(
+            names = "--force",
+            description = "Also makes changes that can disrupt workloads, such as removing a label that pods select.")
+    private boolean force;
+
     @Override
     public Integer call() throws IOException {
         Map<String, Object> given = new HashMap<>();
         given.put("file", file);
         given.put("columns", columns.isEmpty() ? null : columns);
         given.put("apply", apply);
+        given.put("force", force);
         NodeLabelsArgs args = NodeLabelsArgs.from(given);
         return CommandTask.code(CommandTask.run(spec, clusters, args));
     }

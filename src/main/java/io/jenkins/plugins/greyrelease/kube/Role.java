@@ -186,6 +186,19 @@ public record Role(String name, String file, List<String> steps, boolean everywh
             true,
             List.of(Right.toChange("list patch", Kind.NODE, "to label nodes")));
 
+    /** The safety checks of {@link #NODE_LABELS}; without this role the step only warns. */
+    public static final Role NODE_LABEL_CHECKS = new Role(
+            "grey-node-label-checks",
+            "node-label-checks.yaml",
+            List.of("nodeLabels with safety checks"),
+            true,
+            List.of(
+                    Right.to("list", Kind.POD, "to see which labels running pods select"),
+                    Right.to("list", Kind.DEPLOYMENT, "to see which labels new pods need"),
+                    Right.to("list", Kind.STATEFUL_SET, "to see which labels new pods need"),
+                    Right.to("list", Kind.DAEMON_SET, "to see which nodes would lose a pod"),
+                    Right.toChange("get create patch delete", Kind.LEASE, "to keep two runs from overlapping")));
+
     /** What workloads request. */
     public static final Role CAPACITY_ADVICE = new Role(
             "grey-capacity-advice",
@@ -327,6 +340,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
             PDB_GUARD,
             NODE_MAINTENANCE,
             NODE_LABELS,
+            NODE_LABEL_CHECKS,
             CAPACITY_ADVICE,
             RACK_SPREAD,
             ISOLATE_POD,

@@ -13,6 +13,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * Which nodes a pod may run on, by its selector, its affinity and its tolerations. Pods that say the same are equal
@@ -21,6 +22,7 @@ import java.util.Objects;
 public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms, List<Toleration> tolerations) {
     private static final String HOSTNAME = "kubernetes.io/hostname";
     private static final long USUAL_PODS = 110;
+    private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
 
     /** What a pod says. */
     public static NodeFit of(PodSpec pod) {
@@ -73,11 +75,15 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
 
     /** Whether the pod may run there; a cordon does not count. */
     public boolean allows(Node node) {
+        return selects(node) && tolerates(node);
+    }
+
+    /** Whether the node's labels match the selector and the required affinity; taints do not count. */
+    public boolean selects(Node node) {
         Map<String, String> labels =
                 Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of());
         return labels.entrySet().containsAll(selector.entrySet())
-                && (terms.isEmpty() || terms.stream().anyMatch(term -> matches(term, labels)))
-                && tolerates(node);
+                && (terms.isEmpty() || terms.stream().anyMatch(term -> matches(term, labels)));
     }
 
     private static List<NodeSelectorTerm> terms(Affinity affinity) {
@@ -95,7 +101,6 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
                 || term.getMatchExpressions().stream().allMatch(each -> meets(each, labels));
     }
 
-    /** Comparisons of numbers count as met: the estimate errs on the side of room. */
     private static boolean meets(NodeSelectorRequirement wanted, Map<String, String> labels) {
         String value = labels.get(wanted.getKey());
         return switch (wanted.getOperator()) {
@@ -103,8 +108,20 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
             case "NotIn" -> value == null || !wanted.getValues().contains(value);
             case "Exists" -> value != null;
             case "DoesNotExist" -> value == null;
+            case "Gt" -> compare(value, wanted) > 0;
+            case "Lt" -> compare(value, wanted) < 0;
             default -> true;
         };
+    }
+
+    /** Returns 0 unless both sides are integers, because Kubernetes then matches neither Gt nor Lt. */
+    private static int compare(String value, NodeSelectorRequirement wanted) {
+        String bound = wanted.getValues().isEmpty() ? "" : wanted.getValues().get(0);
+        return value != null
+                        && INTEGER.matcher(value).matches()
+                        && INTEGER.matcher(bound).matches()
+                ? Long.compare(Long.parseLong(value), Long.parseLong(bound))
+                : 0;
     }
 
     private boolean tolerates(Node node) {

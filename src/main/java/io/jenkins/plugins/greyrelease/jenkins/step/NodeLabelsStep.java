@@ -65,6 +65,15 @@ public final class NodeLabelsStep extends GreyStep {
         set("apply", apply);
     }
 
+    public Object getForce() {
+        return given("force");
+    }
+
+    @DataBoundSetter
+    public void setForce(Object force) {
+        set("force", force);
+    }
+
     /** Form and names. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {

@@ -184,6 +184,7 @@ public final class StepForms {
             jiraChange.project=Jira project
             jiraChange.type=Ticket type
             metricGate.source=Source of metrics
+            nodeLabels.force=Accept risks to workloads
             nodeMaintenance.maxParallel=Nodes in one round
             podExec.maxParallel=Pods at the same time
             rackSpread.apply=Application that gets the constraint

@@ -1,8 +1,9 @@
 package io.jenkins.plugins.greyrelease.step.node;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.jenkins.plugins.greyrelease.kube.Patch;
 import java.util.Map;
 import java.util.Optional;
@@ -38,10 +39,25 @@ record NodeChange(String cluster, String node, Map<String, String> before, Map<S
         return Optional.ofNullable(node.getMetadata().getLabels()).orElse(Map.of());
     }
 
-    /** Of these labels alone, so that nobody else's change is undone. */
-    Patch patch() {
-        ObjectNode patch = new ObjectMapper().createObjectNode();
-        ObjectNode labels = patch.putObject("metadata").putObject("labels");
+    /** The node as it is after this change. */
+    Node applyTo(Node node) {
+        Map<String, String> labels = new TreeMap<>(labels(node));
+        after.forEach((label, value) -> labels.compute(label, (key, old) -> value.isEmpty() ? null : value));
+        return new NodeBuilder()
+                .withNewMetadata()
+                .withName(node.getMetadata().getName())
+                .withLabels(labels)
+                .endMetadata()
+                .withSpec(node.getSpec())
+                .build();
+    }
+
+    /** Changes only these labels, and only if the node still has this resourceVersion. */
+    Patch patch(String resourceVersion) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ObjectNode labels = patch.putObject("metadata")
+                .put("resourceVersion", resourceVersion)
+                .putObject("labels");
         after.forEach((label, value) -> {
             if (value.isEmpty()) {
                 labels.putNull(label);

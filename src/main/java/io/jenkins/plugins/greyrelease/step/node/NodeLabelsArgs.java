@@ -20,8 +20,10 @@ import java.util.concurrent.CompletableFuture;
  * @param columns labels by the columns that they come from; none: each column is a label
  * @param clusters names or {@code label:value}, in order; empty: all
  * @param apply whether nodes are changed
+ * @param force whether changes that can disrupt workloads are made too
  */
-public record NodeLabelsArgs(Optional<String> file, Map<String, String> columns, List<String> clusters, boolean apply)
+public record NodeLabelsArgs(
+        Optional<String> file, Map<String, String> columns, List<String> clusters, boolean apply, boolean force)
         implements StepTask {
 
     public NodeLabelsArgs {
@@ -53,8 +55,8 @@ public record NodeLabelsArgs(Optional<String> file, Map<String, String> columns,
                 columns.put(column, label);
             }
         }
-        NodeLabelsArgs args =
-                new NodeLabelsArgs(reader.text("file"), columns, reader.texts("clusters"), reader.flag("apply"));
+        NodeLabelsArgs args = new NodeLabelsArgs(
+                reader.text("file"), columns, reader.texts("clusters"), reader.flag("apply"), reader.flag("force"));
         reader.end();
         return args;
     }

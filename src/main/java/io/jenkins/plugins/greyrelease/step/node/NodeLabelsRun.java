@@ -1,16 +1,14 @@
 package io.jenkins.plugins.greyrelease.step.node;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Listing;
 import io.jenkins.plugins.greyrelease.kube.Selector;
-import io.jenkins.plugins.greyrelease.kube.WriteOptions;
-import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Printable;
 import io.jenkins.plugins.greyrelease.runtime.SerialExecutor;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
@@ -18,14 +16,16 @@ import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
- * {@code nodeLabels}: reads the table and all nodes, shows what differs and, with {@code apply}, changes it. A step
- * that runs again changes the rest.
+ * {@code nodeLabels}: reads the table and all nodes, shows what differs and what that puts at risk, and with {@code
+ * apply} changes it, cluster by cluster. A step that runs again changes the rest.
  *
  * <p>Threads: everything happens one after the other on the host's threads.
  */
@@ -40,7 +40,8 @@ final class NodeLabelsRun implements RunningTask {
     private final CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
     private List<NodeChange> changes = List.of();
     private List<String> unknown = List.of();
-    private int done;
+    private List<String> risks = List.of();
+    private final List<ClusterLabeler> labelers = new ArrayList<>();
     private volatile String status = "reads the table";
     private volatile String stoppedBy;
 
@@ -58,8 +59,9 @@ final class NodeLabelsRun implements RunningTask {
                     return Futures.all(members.stream()
                                     .map(each -> each.cluster().list(Kind.NODE, null, Selector.EVERYTHING))
                                     .toList())
-                            .thenAcceptAsync(nodes -> compared(table, nodes), serial);
+                            .thenComposeAsync(nodes -> compare(table, nodes), serial);
                 })
+                .thenAcceptAsync(this::decide, serial)
                 .exceptionally(failure -> {
                     outcome.completeExceptionally(Causes.of(failure));
                     return null;
@@ -79,69 +81,114 @@ final class NodeLabelsRun implements RunningTask {
                         "file: is missing, and no CMDB is configured (" + ExternalServices.WHERE + ")")));
     }
 
-    private void compared(NodeTable table, List<Listing<Node>> nodes) {
-        Map<String, List<Node>> byCluster = new LinkedHashMap<>();
+    /** Returns the risks of the changes. */
+    private CompletableFuture<List<String>> compare(NodeTable table, List<Listing<Node>> listings) {
+        Map<String, List<Node>> nodes = new LinkedHashMap<>();
         for (int i = 0; i < members.size(); i++) {
-            byCluster.put(members.get(i).name(), nodes.get(i).items());
+            nodes.put(members.get(i).name(), listings.get(i).items());
         }
         table.notes().forEach(host::log);
-        TableDiff diff = TableDiff.of(table, byCluster);
+        TableDiff diff = TableDiff.of(table, nodes);
         changes = diff.changes();
         unknown = diff.unknown();
+        logChanges();
+        // The nodes of a rehearsal have generated names.
+        if (args.apply() && unknown.size() == table.rows().size() && host.hasPlannedClusters()) {
+            throw new RefusedException(table.source() + ": none of its nodes is in " + String.join(", ", nodes.keySet())
+                    + ". Compare the names of nodes and clusters with 'kubectl get nodes' and the fleet");
+        }
+        List<CompletableFuture<List<String>>> checks = new ArrayList<>();
+        for (FleetMember member : members) {
+            if (!in(member, changes).isEmpty()) {
+                ClusterLabeler labeler =
+                        new ClusterLabeler(host, serial, member.cluster(), in(member, diff.targets()), args.force());
+                labelers.add(labeler);
+                checks.add(labeler.risks(nodes.get(member.name())).thenApply(found -> found.stream()
+                        .map(risk -> "[" + member.name() + "] " + risk)
+                        .toList()));
+            }
+        }
+        return Futures.all(checks)
+                .thenApply(found -> found.stream().flatMap(List::stream).toList());
+    }
+
+    private static List<NodeChange> in(FleetMember member, List<NodeChange> all) {
+        return all.stream().filter(each -> each.cluster().equals(member.name())).toList();
+    }
+
+    private void logChanges() {
         changes.stream().limit(MOST_SHOWN).forEach(each -> host.log("[" + each.cluster() + "] " + each.words()));
         if (changes.size() > MOST_SHOWN) {
             host.log("and " + (changes.size() - MOST_SHOWN) + " more nodes");
         }
         if (!unknown.isEmpty()) {
-            host.log("in no cluster: " + String.join(", ", unknown.subList(0, Math.min(MOST_SHOWN, unknown.size())))
-                    + (unknown.size() > MOST_SHOWN ? " and " + (unknown.size() - MOST_SHOWN) + " more" : ""));
+            host.log("in no cluster: " + Printable.entry(shorten(unknown, ", ")));
+        }
+    }
+
+    private static String shorten(List<String> items, String separator) {
+        return String.join(separator, items.subList(0, Math.min(MOST_SHOWN, items.size())))
+                + (items.size() > MOST_SHOWN ? " and " + (items.size() - MOST_SHOWN) + " more" : "");
+    }
+
+    private void decide(List<String> found) {
+        risks = found;
+        if (!risks.isEmpty()) {
+            String report = "these changes can disrupt workloads:\n  - " + shorten(risks, "\n  - ");
+            String remedy = "Correct the table or move the workloads first. 'force: true' (--force) accepts the risks";
+            if (args.apply() && !args.force()) {
+                throw new RefusedException(report + "\nNothing was changed. " + remedy);
+            }
+            host.log("warning: " + report + (args.force() ? "" : "\n" + remedy));
         }
         if (args.apply()) {
-            next();
+            apply(0);
         } else {
             end(Status.SUCCESS, CountText.of(changes.size(), "node") + " would change; 'apply: true' changes them");
         }
     }
 
-    /** One after the other: a table that is wrong is stopped before it has reached all nodes. */
-    private void next() {
+    /** One cluster after the other, so that a wrong table can be stopped before it has reached all of them. */
+    private void apply(int index) {
         if (stoppedBy != null) {
             end(Status.ABORTED, "stopped by " + stoppedBy + "; " + sofar());
-            return;
+        } else if (index == labelers.size()) {
+            end(Status.SUCCESS, CountText.of(changed(), "node") + " changed");
+        } else {
+            status = "changes " + CountText.of(changes.size(), "node") + ", in cluster " + (index + 1) + " of "
+                    + labelers.size();
+            labelers.get(index)
+                    .apply()
+                    .whenComplete((done, failure) -> serial.execute(() -> {
+                        if (failure == null) {
+                            apply(index + 1);
+                        } else {
+                            end(Status.of(failure), Causes.words(failure) + "\n" + sofar());
+                        }
+                    }));
         }
-        if (done == changes.size()) {
-            end(Status.SUCCESS, CountText.of(done, "node") + " changed");
-            return;
-        }
-        NodeChange change = changes.get(done);
-        status = "changed " + done + " of " + CountText.of(changes.size(), "node");
-        cluster(change)
-                .patch(Kind.NODE, null, change.node(), change.patch(), WriteOptions.FOR_REAL)
-                .whenCompleteAsync(
-                        (node, failure) -> {
-                            if (failure == null) {
-                                done++;
-                                next();
-                            } else {
-                                end(Status.of(failure), Causes.words(failure) + "\n" + sofar());
-                            }
-                        },
-                        serial);
     }
 
-    private Cluster cluster(NodeChange change) {
-        return new Fleet(members).member(change.cluster()).orElseThrow().cluster();
+    private int changed() {
+        return labelers.stream().mapToInt(ClusterLabeler::changed).sum();
     }
 
     private String sofar() {
-        return CountText.of(done, "node") + " of " + changes.size() + " changed; run the step again to change the rest";
+        return CountText.of(changed(), "node") + " of " + changes.size()
+                + " changed; run the step again to change the rest";
     }
 
     private void end(Status end, String message) {
+        List<String> deleted =
+                labelers.stream().flatMap(each -> each.deleted().stream()).toList();
+        if (!deleted.isEmpty()) {
+            host.log("deleted during the step: " + shorten(deleted, ", "));
+        }
         host.log(message);
         Map<String, Object> result = new LinkedHashMap<>();
-        result.put("changed", args.apply() ? done : 0);
-        result.put("unknown", unknown);
+        result.put("changed", changed());
+        result.put("unknown", Stream.concat(unknown.stream(), deleted.stream()).toList());
+        result.put("risks", risks);
         result.put("changes", changes.stream().map(NodeLabelsRun::map).toList());
         outcome.complete(new StepOutcome(end, end == Status.SUCCESS ? "" : message, result));
     }
@@ -158,6 +205,7 @@ final class NodeLabelsRun implements RunningTask {
     @Override
     public void stop(String by) {
         stoppedBy = by;
+        serial.execute(() -> labelers.forEach(ClusterLabeler::stop));
     }
 
     @Override

@@ -32,7 +32,12 @@ public final class NodeLabelsSpec {
                             "apply",
                             Type.BOOLEAN,
                             "false",
-                            "Whether nodes are changed. Without it the step only shows what it would change.")),
+                            "Whether nodes are changed. Without it the step only shows what it would change."),
+                    optional(
+                            "force",
+                            Type.BOOLEAN,
+                            "false",
+                            "Also makes changes that can disrupt workloads, such as removing a label that pods select.")),
             false);
 
     private NodeLabelsSpec() {}

@@ -13,9 +13,10 @@ import java.util.stream.Collectors;
  * The difference between a node table and the nodes of the clusters. Pure.
  *
  * @param changes in the order of the clusters and their nodes
+ * @param targets like the changes, but for every node of the table and with all its labels in the table
  * @param unknown rows that match no node
  */
-record TableDiff(List<NodeChange> changes, List<String> unknown) {
+record TableDiff(List<NodeChange> changes, List<NodeChange> targets, List<String> unknown) {
     private static final int MAX_PROBLEMS = 50;
 
     /**
@@ -27,6 +28,7 @@ record TableDiff(List<NodeChange> changes, List<String> unknown) {
                 table.rows().stream().collect(Collectors.groupingBy(row -> NodeTable.canonical(row.node())));
         Map<Integer, List<String>> clustersByRow = new HashMap<>();
         List<NodeChange> changes = new ArrayList<>();
+        List<NodeChange> targets = new ArrayList<>();
         nodes.forEach((cluster, items) -> items.forEach(node -> {
             Map<String, String> wanted = new TreeMap<>();
             for (NodeTable.Row row : rowsByNode.getOrDefault(node.getMetadata().getName(), List.of())) {
@@ -38,6 +40,11 @@ record TableDiff(List<NodeChange> changes, List<String> unknown) {
                 }
             }
             NodeChange.of(cluster, node, wanted).ifPresent(changes::add);
+            if (!wanted.isEmpty()) {
+                Map<String, String> current = new TreeMap<>(wanted);
+                current.replaceAll((label, value) -> NodeChange.labels(node).getOrDefault(label, ""));
+                targets.add(new NodeChange(cluster, node.getMetadata().getName(), current, wanted));
+            }
         }));
         List<String> ambiguous = table.rows().stream()
                 .filter(row ->
@@ -52,6 +59,7 @@ record TableDiff(List<NodeChange> changes, List<String> unknown) {
         }
         return new TableDiff(
                 List.copyOf(changes),
+                List.copyOf(targets),
                 table.rows().stream()
                         .filter(row -> !clustersByRow.containsKey(row.number()))
                         .map(NodeTable.Row::describe)

@@ -413,6 +413,8 @@
 'each column is a label of its name': '每一列都是同名标签'
 'Apply the changes': '执行更改'
 'Whether nodes are changed. Without it the step only shows what it would change.': '是否修改节点。不设置时，该步骤只显示将要进行的更改。'
+'Accept risks to workloads': '接受对工作负载的风险'
+'Also makes changes that can disrupt workloads, such as removing a label that pods select.': '即使更改可能影响工作负载也照常执行，例如删除 Pod 所选择的标签。'
 'spread apps over racks': '将应用分散到各机架'
 'Says which apps would lose too many pods with one rack, and why. With ''apply'' it releases the missing spread constraint of one of them in batches; a block is then the check after each batch.': '列出哪些应用会因一个机架故障而失去过多 Pod，并说明原因。设置 ''apply'' 后，为其中一个应用分批发布缺少的分布约束；此时代码块是每批之后的检查。'
 'Only apps of this namespace.': '只查看该命名空间中的应用。'

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +42,12 @@ public final class Granted {
     /** @param file in {@code examples/rbac} */
     public Granted(String file) {
         this.rules = role(file).getRules();
+    }
+
+    /** Two roles that are used together. */
+    public Granted(String file, String other) {
+        this.rules = new ArrayList<>(role(file).getRules());
+        rules.addAll(role(other).getRules());
     }
 
     /** The ClusterRole of a file of the examples. */

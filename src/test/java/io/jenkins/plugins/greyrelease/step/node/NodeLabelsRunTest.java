@@ -3,6 +3,8 @@ package io.jenkins.plugins.greyrelease.step.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.contract.Granted;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
@@ -51,7 +53,17 @@ class NodeLabelsRunTest {
 
     @Test
     void changesAreShownFirstAndMadeWithApplyWithNoMoreRightsThanNeeded() {
-        Granted granted = new Granted("node-labels.yaml");
+        Granted granted = new Granted("node-labels.yaml", "node-label-checks.yaml");
+        Lease abandoned = new LeaseBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName("grey-node-labels")
+                .endMetadata()
+                .withNewSpec()
+                .withHolderIdentity("killed")
+                .endSpec()
+                .build();
+        server("a").create("killed", Kind.LEASE, abandoned);
         granted.in(server("a"), Rbac.ANY);
         granted.in(server("b"), Rbac.ANY);
         host.files.put("nodes.csv", "node;rack;owner\r\na-node-1;r11;x\r\nb-node-2;r12;y\r\ngone;r13;z\r\n");

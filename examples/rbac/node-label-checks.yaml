@@ -1,0 +1,29 @@
+# Lets nodeLabels and `grey node-labels` check that no workload depends on a label that they change, and keeps two runs
+# from working at the same time. Without it they only warn. Use it together with node-labels.yaml.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: grey-node-label-checks
+rules:
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]
+  - apiGroups: [apps]
+    resources: [deployments, statefulsets, daemonsets]
+    verbs: [list]
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [get, create, patch, delete]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: grey-node-label-checks
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: grey-node-label-checks
+subjects:
+  - kind: ServiceAccount
+    name: grey
+    namespace: grey-release

@@ -1,0 +1,163 @@
+package io.jenkins.plugins.greyrelease.step.node;
+
+import io.fabric8.kubernetes.api.model.Node;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The order in which the nodes of one cluster are changed, and what that puts at risk. The step can be killed after
+ * any write, so every intermediate state must leave each workload a node. Pure.
+ *
+ * @param order all changes
+ * @param risks one message for each; the step needs {@code force} to accept them
+ */
+record LabelPlan(List<NodeChange> order, List<String> risks) {
+    /** Kubernetes itself acts on these labels. */
+    private static final Set<String> SYSTEM_LABELS = Set.of(
+            "node-role.kubernetes.io/control-plane",
+            "node-role.kubernetes.io/master",
+            "node.kubernetes.io/exclude-from-external-load-balancers",
+            "node.kubernetes.io/windows-build",
+            "beta.kubernetes.io/os",
+            "beta.kubernetes.io/arch");
+    /** Persistent volumes select nodes by these labels. CSI drivers use their own domains. */
+    private static final Pattern VOLUME_TOPOLOGY =
+            Pattern.compile("(topology|failure-domain)\\.[^/]+/(zone|region)|[^/]*\\bcsi\\b[^/]*/.*");
+
+    /** A node before and after its change. */
+    private record Transition(NodeChange change, Node before, Node after) {
+        /** +1 if the node starts to pass the test, -1 if it stops. */
+        int effect(Predicate<Node> test) {
+            return (test.test(after) ? 1 : 0) - (test.test(before) ? 1 : 0);
+        }
+    }
+
+    /** Counts the nodes that workloads with the same placement rules can use. */
+    private static final class Supply {
+        private final String workload;
+        private final Predicate<Node> usable;
+        private long nodes;
+
+        Supply(String workload, Predicate<Node> usable, Collection<Node> all) {
+            this.workload = workload;
+            this.usable = usable;
+            this.nodes = all.stream().filter(usable).count();
+        }
+
+        boolean isExhaustedBy(Transition transition) {
+            return nodes == 1 && transition.effect(usable) < 0;
+        }
+    }
+
+    /** @param nodes by name; has the node of each change */
+    static LabelPlan of(List<NodeChange> changes, Map<String, Node> nodes, List<Workload> workloads) {
+        List<Transition> transitions = changes.stream()
+                .map(change ->
+                        new Transition(change, nodes.get(change.node()), change.applyTo(nodes.get(change.node()))))
+                .toList();
+        Map<String, List<Workload>> pods = workloads.stream()
+                .filter(each -> each.type() == Workload.Type.RUNNING_POD)
+                .collect(Collectors.groupingBy(Workload::node));
+        List<Workload> daemons = workloads.stream()
+                .filter(each -> each.type() == Workload.Type.DAEMON_SET)
+                .toList();
+        Set<String> risks = new LinkedHashSet<>();
+        for (Transition transition : transitions) {
+            List<Workload> running = pods.getOrDefault(transition.change().node(), List.of());
+            Stream.concat(labelRisks(transition.change(), running), podRisks(transition, running, daemons))
+                    .forEach(risk -> risks.add(transition.change().node() + ": " + risk));
+        }
+        List<NodeChange> order = order(transitions, supplies(workloads, nodes.values(), transitions), risks);
+        return new LabelPlan(order, List.copyOf(risks));
+    }
+
+    private static Stream<String> labelRisks(NodeChange change, List<Workload> running) {
+        List<String> risks = new ArrayList<>();
+        change.after().forEach((label, after) -> {
+            String before = change.before().get(label);
+            if (SYSTEM_LABELS.contains(label)) {
+                risks.add("Kubernetes itself acts on the label " + label);
+            }
+            if (SpreadsheetValues.isReformatted(before, after)) {
+                risks.add(label + " would change from " + before + " to " + after
+                        + ", which looks like formatting by a spreadsheet");
+            }
+            if (!before.isEmpty() && VOLUME_TOPOLOGY.matcher(label).matches()) {
+                running.stream()
+                        .filter(Workload::hasClaim)
+                        .findFirst()
+                        .ifPresent(pod -> risks.add(
+                                pod.name() + " has a persistent volume, which may require " + label + "=" + before));
+            }
+        });
+        return risks.stream();
+    }
+
+    /** A pod keeps running on a node that it no longer selects, but only until the kubelet restarts. */
+    private static Stream<String> podRisks(Transition transition, List<Workload> running, List<Workload> daemons) {
+        List<String> orphans = running.stream()
+                .filter(pod -> transition.effect(pod.fit()::selects) < 0)
+                .map(Workload::name)
+                .toList();
+        return Stream.concat(
+                daemons.stream()
+                        .filter(set -> transition.effect(set.fit()::selects) < 0)
+                        .map(set -> set.name() + " would no longer select the node, and would delete its pod there"),
+                orphans.stream()
+                        .limit(1)
+                        .map(first -> first + (orphans.size() > 1 ? " and " + (orphans.size() - 1) + " more" : "")
+                                + " would run on a node that no longer matches the nodeSelector or node affinity"));
+    }
+
+    private static List<Supply> supplies(List<Workload> workloads, Collection<Node> nodes, List<Transition> changes) {
+        Set<List<Object>> seen = new HashSet<>();
+        List<Supply> supplies = new ArrayList<>();
+        for (Workload workload : workloads) {
+            if (workload.type() == Workload.Type.NEEDS_NODE
+                    && seen.add(List.of(workload.fit(), workload.topologyKeys()))
+                    && changes.stream().anyMatch(each -> each.effect(workload::matches) < 0)) {
+                // Both count: cordoned nodes are of no use now, and they are all that is left during a maintenance.
+                supplies.add(new Supply(workload.name(), workload::matches, nodes));
+                supplies.add(new Supply(workload.name(), workload::canStartOn, nodes));
+            }
+        }
+        return supplies;
+    }
+
+    /** Puts the changes that take a node from no workload first, and defers those that would take the last one. */
+    private static List<NodeChange> order(List<Transition> transitions, List<Supply> supplies, Set<String> risks) {
+        Map<Boolean, List<Transition>> takesNode = transitions.stream()
+                .collect(Collectors.partitioningBy(
+                        each -> supplies.stream().anyMatch(supply -> each.effect(supply.usable) < 0)));
+        Deque<Transition> waiting = new ArrayDeque<>(takesNode.get(false));
+        waiting.addAll(takesNode.get(true));
+        List<NodeChange> order = new ArrayList<>();
+        int deferred = 0;
+        while (!waiting.isEmpty()) {
+            Transition next = waiting.remove();
+            List<Supply> exhausted =
+                    supplies.stream().filter(each -> each.isExhaustedBy(next)).toList();
+            if (!exhausted.isEmpty() && deferred++ <= waiting.size()) {
+                waiting.add(next);
+                continue;
+            }
+            exhausted.forEach(each -> risks.add(
+                    next.change().node() + ": " + each.workload + " would lose the last node that it can start on"));
+            supplies.forEach(each -> each.nodes += next.effect(each.usable));
+            order.add(next.change());
+            deferred = 0;
+        }
+        return List.copyOf(order);
+    }
+}
