@@ -130,7 +130,7 @@ public record TemplatePatch(String json, Set<String> basis) {
         }
     }
 
-    private ObjectNode tree() {
+    ObjectNode tree() {
         try {
             return (ObjectNode) JSON.readTree(json);
         } catch (JsonProcessingException e) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.manifest.ManifestException;
+import io.jenkins.plugins.greyrelease.manifest.SpreadPatch;
 import io.jenkins.plugins.greyrelease.manifest.TemplatePatch;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -44,6 +45,7 @@ final class PatchedTemplate {
             return Optional.empty();
         }
         Problems mine = new Problems();
+        SpreadPatch.conflict(patch, before.getSpec()).ifPresent(why -> mine.add("patch: " + why));
         after.getSpec().getContainers().stream()
                 .filter(container -> container.getImage() == null)
                 .forEach(container -> mine.add("patch: names the container " + container.getName()

@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.manifest.SpreadPatch;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
@@ -100,11 +101,15 @@ final class RackSpreadRun implements RunningTask {
                     + (others.isEmpty() ? "" : ", or 'label' can name another one: " + others));
         } else if (!reviews.isEmpty()) {
             long names = apps.stream().map(app -> app.get("app")).distinct().count();
-            host.log(
-                    names == 0
-                            ? "no app would lose more than " + args.share() + "% of its pods with one rack"
-                            : CountText.of(names, "app") + " would lose more than " + args.share()
-                                    + "% of the pods of a cluster with one rack");
+            String unchecked = answers.stream()
+                    .filter(answer -> answer.review() == null || isMostlyUnlabelled(answer.review()))
+                    .map(Answer::cluster)
+                    .collect(Collectors.joining(", "));
+            String summary = names == 0
+                    ? "no app would lose more than " + args.share() + "% of its pods with one rack"
+                    : CountText.of(names, "app") + " would lose more than " + args.share()
+                            + "% of the pods of a cluster with one rack";
+            host.log(summary + (unchecked.isEmpty() ? "" : "; not checked, because racks are unknown: " + unchecked));
         }
         Map<String, Object> result = new LinkedHashMap<>();
         result.put("apps", apps);
@@ -112,6 +117,11 @@ final class RackSpreadRun implements RunningTask {
                 problems.isEmpty() ? Status.SUCCESS : Status.of(failures, Status.FAILURE),
                 String.join("\n", problems),
                 result);
+    }
+
+    private static boolean isMostlyUnlabelled(RackReview review) {
+        return review.unlabelled().size()
+                > review.racks().values().stream().mapToInt(Integer::intValue).sum();
     }
 
     private void tell(String cluster, RackReview review) {

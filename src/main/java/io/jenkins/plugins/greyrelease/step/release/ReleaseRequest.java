@@ -131,7 +131,8 @@ public sealed interface ReleaseRequest {
                             .or(() -> code))
                     .thenCompose(rest -> patched(host, rest))
                     .thenCompose(change -> chosen(host.fleet(), args.clusters(), args.namespace(), args.app())
-                            .thenApply(names -> args.spec(names, change)));
+                            .thenApply(names -> args.spec(names, change)))
+                    .thenCompose(spec -> SpreadCheck.of(host, spec));
         }
 
         private CompletableFuture<Change> patched(StepEnvironment host, Optional<Change> rest) {

@@ -1,0 +1,61 @@
+package io.jenkins.plugins.greyrelease.manifest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The patch of a pod template that spreads its pods over racks. The same for every app: all pods are selected, and of
+ * these the ones of the same version count, since the hash of their template is among their labels. So the new version
+ * is spread by itself while the old one goes.
+ *
+ * <p>It is a wish. As a condition it would leave pods without a node when a rack is full or drained.
+ */
+public final class SpreadPatch {
+    private SpreadPatch() {}
+
+    /** As {@code canaryBatch} takes it; of classes that a running pipeline can store. */
+    public static Map<String, Object> over(String label) {
+        Map<String, Object> constraint = new LinkedHashMap<>();
+        constraint.put("topologyKey", label);
+        constraint.put("maxSkew", 1);
+        constraint.put("whenUnsatisfiable", "ScheduleAnyway");
+        constraint.put("labelSelector", new LinkedHashMap<>());
+        constraint.put("matchLabelKeys", new ArrayList<>(List.of("pod-template-hash")));
+        Map<String, Object> pod = new LinkedHashMap<>();
+        pod.put("topologySpreadConstraints", new ArrayList<>(List.of(constraint)));
+        return in("spec", in("template", in("spec", pod)));
+    }
+
+    /** The node label that the patch spreads pods over; empty for any other patch. */
+    public static Optional<String> label(TemplatePatch patch) {
+        JsonNode template = patch.tree();
+        String label =
+                template.at("/spec/topologySpreadConstraints/0/topologyKey").asText();
+        JsonNode ours = ManifestJson.MAPPER.valueToTree(over(label));
+        return ours.at("/spec/template").equals(template) ? Optional.of(label) : Optional.empty();
+    }
+
+    /**
+     * Reports a required constraint that the patch would turn into a preference. Patches merge constraints by their
+     * {@code topologyKey}, so a second one cannot be added.
+     */
+    public static Optional<String> conflict(TemplatePatch patch, PodSpec pod) {
+        return label(patch)
+                .filter(label -> pod.getTopologySpreadConstraints().stream()
+                        .anyMatch(each -> label.equals(each.getTopologyKey())
+                                && "DoNotSchedule".equals(each.getWhenUnsatisfiable())))
+                .map(label -> "the pods already have a required topologySpreadConstraint for " + label
+                        + ", and rackSpread would weaken it to ScheduleAnyway. Leave this cluster out with 'clusters'");
+    }
+
+    private static Map<String, Object> in(String field, Map<String, Object> value) {
+        Map<String, Object> outer = new LinkedHashMap<>();
+        outer.put(field, value);
+        return outer;
+    }
+}

@@ -1,0 +1,100 @@
+package io.jenkins.plugins.greyrelease.step.release;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.disruption.round.NodeFit;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.manifest.SpreadPatch;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.CountText;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
+import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Checks that the nodes have the label of a {@link SpreadPatch}. The scheduler ranks nodes without the label last, and
+ * the constraint replaces the cluster's default spreading. With too few labelled nodes, the release would therefore
+ * crowd the pods instead of spreading them.
+ */
+final class SpreadCheck {
+    private final StepEnvironment host;
+    private final String label;
+
+    /** What one cluster shows. */
+    private record Finding(boolean releasing, Optional<String> problem) {
+        static final Finding NONE = new Finding(false, Optional.empty());
+    }
+
+    private SpreadCheck(StepEnvironment host, String label) {
+        this.host = host;
+        this.label = label;
+    }
+
+    /** Returns the same release, or fails with a {@link RefusedException}. Other changes are not checked. */
+    static CompletableFuture<ReleaseSpec> of(StepEnvironment host, ReleaseSpec spec) {
+        Optional<String> label = spec.change().patch().flatMap(SpreadPatch::label);
+        // The nodes of a rehearsal are generated, so their labels prove nothing.
+        if (label.isEmpty() || host.hasBegunRelease() || !host.hasPlannedClusters()) {
+            return CompletableFuture.completedFuture(spec);
+        }
+        SpreadCheck check = new SpreadCheck(host, label.get());
+        return Futures.all(spec.clusters().stream()
+                        .flatMap(name -> host.fleet().member(name).stream())
+                        .filter(member -> member.allows(spec.namespace()))
+                        .map(member -> check.read(member.cluster(), spec))
+                        .toList())
+                .thenApply(findings -> {
+                    List<String> problems = findings.stream()
+                            .flatMap(each -> each.problem().stream())
+                            .toList();
+                    // A release that was killed must be able to continue.
+                    if (!problems.isEmpty() && findings.stream().noneMatch(Finding::releasing)) {
+                        throw new RefusedException(String.join("\n", problems));
+                    }
+                    return spec;
+                });
+    }
+
+    private CompletableFuture<Finding> read(Cluster cluster, ReleaseSpec spec) {
+        return cluster.get(Kind.DEPLOYMENT, spec.namespace(), spec.app())
+                .thenCompose(app -> Workloads.label(app, ReleaseLabels.RELEASE).isEmpty()
+                        ? cluster.list(Kind.NODE, null, Selector.EVERYTHING)
+                                .thenApply(nodes -> new Finding(false, problem(cluster.name(), app, nodes.items())))
+                        : CompletableFuture.completedFuture(new Finding(true, Optional.empty())))
+                .exceptionally(failure -> {
+                    // The preflight reports a missing app or an unreachable cluster, and listing nodes is optional.
+                    host.log("[" + cluster.name() + "] warning: cannot check that the nodes have the label " + label
+                            + ": " + Causes.words(failure));
+                    return Finding.NONE;
+                });
+    }
+
+    private Optional<String> problem(String cluster, Deployment app, List<Node> nodes) {
+        List<Node> usable = nodes.stream()
+                .filter(NodeFit.of(app.getSpec().getTemplate().getSpec())::allows)
+                .toList();
+        long missing = usable.stream()
+                .map(node -> node.getMetadata().getLabels())
+                .filter(labels -> labels == null || !labels.containsKey(label))
+                .count();
+        String finding =
+                "the label " + label + " is missing on " + missing + " of the " + CountText.of(usable.size(), "node")
+                        + " that " + app.getMetadata().getName() + " can run on";
+        if (missing * 2 > usable.size()) {
+            return Optional.of("cluster " + cluster + ": " + finding + ", so the constraint would not spread its pods."
+                    + " Check the label's name, or set it with nodeLabels first");
+        }
+        if (missing > 0) {
+            host.log("[" + cluster + "] warning: " + finding + ". The scheduler will avoid these nodes");
+        }
+        return Optional.empty();
+    }
+}
