@@ -20,12 +20,14 @@ import io.fabric8.kubernetes.api.model.authentication.SelfSubjectReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectRulesReview;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClass;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import java.util.List;
 import java.util.Set;
 
@@ -52,6 +54,9 @@ public record Kind<T extends HasMetadata>(
             new Kind<>(DaemonSet.class, "apps", "v1", "DaemonSet", "daemonsets", true);
     public static final Kind<Pod> POD = new Kind<>(Pod.class, "", "v1", "Pod", "pods", true);
     public static final Kind<Job> JOB = new Kind<>(Job.class, "batch", "v1", "Job", "jobs", true);
+    public static final Kind<CronJob> CRON_JOB = new Kind<>(CronJob.class, "batch", "v1", "CronJob", "cronjobs", true);
+    public static final Kind<StorageClass> STORAGE_CLASS =
+            new Kind<>(StorageClass.class, "storage.k8s.io", "v1", "StorageClass", "storageclasses", false);
     public static final Kind<Event> EVENT = new Kind<>(Event.class, "", "v1", "Event", "events", true);
     public static final Kind<Secret> SECRET = new Kind<>(Secret.class, "", "v1", "Secret", "secrets", true);
     public static final Kind<PersistentVolumeClaim> PVC =
@@ -176,7 +181,8 @@ public record Kind<T extends HasMetadata>(
             "discovery.k8s.io",
             "networking.k8s.io",
             "policy",
-            "scheduling.k8s.io");
+            "scheduling.k8s.io",
+            "storage.k8s.io");
 
     /**
      * Whether every API server serves it. Then a 404 speaks of one object, or comes from somebody on the way; of any

@@ -30,6 +30,8 @@ final class ServedDiscovery {
             Map.entry("persistentvolumeclaims", "pvc"),
             Map.entry("serviceaccounts", "sa"),
             Map.entry("priorityclasses", "pc"),
+            Map.entry("storageclasses", "sc"),
+            Map.entry("cronjobs", "cj"),
             Map.entry("events", "ev"),
             Map.entry("resourcequotas", "quota"),
             Map.entry("limitranges", "limits"),
