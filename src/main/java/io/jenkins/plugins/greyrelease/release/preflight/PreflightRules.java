@@ -24,13 +24,6 @@ final class PreflightRules {
     /** What Kubernetes allows for a label value; tools use a Deployment's name as one. */
     static final int LONGEST_NAME = 63;
 
-    private static final Map<String, String> OWNERS = Map.of(
-            "argocd.argoproj.io/tracking-id", "Argo CD",
-            "argocd.argoproj.io/instance", "Argo CD",
-            "kustomize.toolkit.fluxcd.io/name", "Flux",
-            "helm.toolkit.fluxcd.io/name", "Flux",
-            "meta.helm.sh/release-name", "Helm");
-
     /** What Kubernetes sets where {@code spec.progressDeadlineSeconds} is not said. */
     private static final int USUAL_DEADLINE = 600;
 
@@ -183,15 +176,9 @@ final class PreflightRules {
 
     private static void owner(Deployment stable, Problems problems) {
         var labels = Optional.ofNullable(stable.getMetadata().getLabels()).orElse(Map.of());
-        var annotations =
-                Optional.ofNullable(stable.getMetadata().getAnnotations()).orElse(Map.of());
         String tracker = "Helm".equals(labels.get("app.kubernetes.io/managed-by")) ? "Helm" : null;
         Optional.ofNullable(tracker)
-                .or(() -> OWNERS.entrySet().stream()
-                        .filter(e -> labels.containsKey(e.getKey()) || annotations.containsKey(e.getKey()))
-                        .map(Map.Entry::getValue)
-                        .sorted()
-                        .findFirst())
+                .or(() -> ManagingTool.of(stable).map(ManagingTool::title))
                 .ifPresent(owner -> problems.add(
                         named(stable) + " is managed by " + owner + ", which would undo the release; let the"
                                 + " pipeline write the new version back to"
