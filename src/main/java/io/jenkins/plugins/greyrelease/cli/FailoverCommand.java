@@ -39,8 +39,8 @@ import picocli.CommandLine.Spec;
             "  grey failover --from idc:gd9 --to idc:nh --namespaces shop,pay",
             "  grey failover --from idc:gd9 --to idc:nh --namespaces shop,pay --back    as it was before",
             "",
-            "Exit code 0: done; 1: some apps are still where they were; 2: refused, nothing was changed; 3: a cluster that"
-                    + " does not answer may still run what has moved."
+            "Exit code 0: done; 1: some apps have not moved; 2: rejected, nothing was changed; 3: a cluster is"
+                    + " unreachable, so run the command again later."
         })
 final class FailoverCommand implements Callable<Integer> {
     private static final DateTimeFormatter CLOCK =
@@ -71,7 +71,7 @@ final class FailoverCommand implements Callable<Integer> {
                     session.registries(),
                     session.scheduler(),
                     session.ids(),
-                    new Terminal(session, args.terms().back()));
+                    new Terminal(session));
             FailoverResult result = await(failover);
             if (!result.reason().isEmpty()) {
                 err.println("grey: " + result.reason());
@@ -82,7 +82,7 @@ final class FailoverCommand implements Callable<Integer> {
                 case REFUSED -> ExitCodes.BAD_INPUT;
                 case FAILED -> ExitCodes.FAILED;
                 case ABORTED -> ExitCodes.ABORTED;
-                case OPEN -> ExitCodes.OPEN;
+                case OPEN, UNREACHABLE -> ExitCodes.OPEN;
             };
         } catch (InterruptedException e) {
             err.println("grey: stopped; what has begun is left as it is. Run it again to go on");
@@ -123,10 +123,8 @@ final class FailoverCommand implements Callable<Integer> {
     /** What the failover says, with the time where something changes. */
     private final class Terminal implements FailoverHooks {
         private final LiveSession session;
-        private final boolean back;
 
-        Terminal(LiveSession session, boolean back) {
-            this.back = back;
+        Terminal(LiveSession session) {
             this.session = session;
         }
 
@@ -147,7 +145,7 @@ final class FailoverCommand implements Callable<Integer> {
 
         @Override
         public CompletableFuture<String> switchRequests(List<FailoverPlan.Move> moves) {
-            Map<String, String> environment = SwitchEnvironment.of(moves, back);
+            Map<String, String> environment = SwitchEnvironment.of(moves);
             CheckOptions command = options.traffic().orElseThrow();
             log("the pods are up in " + environment.get(SwitchEnvironment.TO) + ", now the requests: "
                     + command.command());

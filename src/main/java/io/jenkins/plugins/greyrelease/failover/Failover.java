@@ -2,14 +2,13 @@ package io.jenkins.plugins.greyrelease.failover;
 
 import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Move;
 import io.jenkins.plugins.greyrelease.failover.FailoverResult.Outcome;
+import io.jenkins.plugins.greyrelease.failover.MoveProgress.State;
 import io.jenkins.plugins.greyrelease.failover.MoveRun.Result;
 import io.jenkins.plugins.greyrelease.failover.MoveStep.Ending;
+import io.jenkins.plugins.greyrelease.failover.Transfer.Scope;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
-import io.jenkins.plugins.greyrelease.kube.Kind;
-import io.jenkins.plugins.greyrelease.kube.WriteOptions;
-import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
-import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.state.AppDeeds;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
@@ -18,18 +17,24 @@ import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.runtime.SerialExecutor;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Moves apps from clusters to others, or back: plans, asks whether silent clusters are off, and carries out all moves
- * at once. It keeps nothing that could be lost: run again, it goes on from what the clusters show.
+ * Moves apps from clusters to others, or back. It plans, asks whether unreachable sources are off, and moves all apps
+ * at once. All state is in the clusters, so a second run continues the work of the first.
  *
  * <p>Threads: {@link #start} is called once; the other methods are thread-safe.
  */
 public final class Failover {
-    private static final int MOST_NAMED = 10;
 
     private final FailoverScope scope;
     private final FailoverTerms terms;
@@ -40,12 +45,13 @@ public final class Failover {
     private final SerialExecutor serial;
     private final CompletableFuture<FailoverResult> result = new CompletableFuture<>();
     private final List<MoveRun> runs = new ArrayList<>();
+    private final Map<Move, MoveProgress> progress = new LinkedHashMap<>();
     private CompletableFuture<String> question;
     private RequestSwitch requests;
     private volatile String status = "reads the clusters";
     private String stoppedBy;
 
-    /** Does nothing yet. */
+    /** Sends no request before {@link #start}. */
     public Failover(
             FailoverScope scope,
             FailoverTerms terms,
@@ -62,12 +68,14 @@ public final class Failover {
         this.serial = new SerialExecutor(scheduler, result::completeExceptionally);
     }
 
-    /** Begins. The future fails only because of a defect. */
+    /** Starts the failover. The future fails only because of a bug. */
     public CompletableFuture<FailoverResult> start() {
         SiteSurvey.of(scope, terms.back(), registries, scheduler)
-                .whenComplete((seen, failure) -> serial.execute(() -> {
+                .whenComplete((survey, failure) -> serial.execute(() -> {
                     if (failure == null) {
-                        plan(seen);
+                        survey.errors().forEach(hooks::log);
+                        FailoverVerdict.beforePlan(survey, terms.partly())
+                                .ifPresentOrElse(this::end, () -> plan(survey));
                     } else {
                         end(Outcome.REFUSED, Causes.words(Causes.of(failure)), FailoverPlan.NOTHING);
                     }
@@ -75,233 +83,220 @@ public final class Failover {
         return result;
     }
 
-    /** Ends it as soon as what is under way has been answered. */
+    /** Ends the failover when the requests in flight have been answered. */
     public void stop(String by) {
         serial.execute(() -> {
             stoppedBy = by;
             if (question != null) {
                 question.cancel(false);
             }
-            if (requests != null) {
-                requests.stop();
-            }
-            runs.forEach(MoveRun::stop);
+            stopMoves();
         });
     }
 
-    /** What it does now, in words. */
+    /** The current activity, for users. */
     public String status() {
         return status;
     }
 
-    private void plan(SiteSurvey seen) {
-        Optional<String> problem = seen.problem(scope);
-        if (problem.isPresent()) {
-            end(Outcome.REFUSED, problem.get(), FailoverPlan.NOTHING);
-            return;
+    private void stopMoves() {
+        if (requests != null) {
+            requests.stop();
         }
-        seen.unheard().forEach(hooks::log);
+        runs.forEach(MoveRun::stop);
+    }
+
+    private void plan(SiteSurvey survey) {
+        survey.unknownNamespaces()
+                .forEach(namespace -> hooks.log("warning: namespace " + namespace + " has no workload"));
         if (terms.note()) {
-            note(seen);
+            note(survey);
             return;
         }
-        FailoverPlan plan = terms.back() ? ReturnPlanner.of(seen) : FailoverPlanner.of(seen);
-        hooks.planned(PlanText.table(plan, terms.back()));
-        if (!plan.refused().isEmpty() && !terms.partly()) {
-            List<String> named = plan.refused().stream()
-                    .map(FailoverPlan.Refusal::words)
-                    .limit(MOST_NAMED)
-                    .toList();
-            int more = plan.refused().size() - named.size();
-            end(
-                    Outcome.REFUSED,
-                    CountText.of(plan.refused().size(), "app")
-                            + " cannot go, so nothing was changed; 'partly' moves the others:\n"
-                            + String.join("\n", named) + (more > 0 ? "\nand " + more + " more, see the log" : ""),
-                    plan);
-        } else if (terms.dryRun() || plan.moves().isEmpty()) {
+        FailoverPlan plan = terms.back() ? ReturnPlanner.of(survey) : FailoverPlanner.of(survey);
+        hooks.planned(PlanText.table(plan));
+        Optional<FailoverResult> rejected = FailoverVerdict.ofPlan(survey, plan, terms.partly());
+        if (rejected.isPresent()) {
+            end(rejected.get());
+        } else if (terms.dryRun()) {
             end(Outcome.DONE, "", plan);
-        } else if (stopped(plan)) {
-            return;
-        } else if (seen.silent().isEmpty() || terms.back()) {
-            carryOut(seen, plan);
+        } else if (plan.moves().stream().anyMatch(move -> move.transfer().scope() == Scope.GIVER_OFF)) {
+            ask(survey, plan);
         } else {
-            ask(seen, plan);
+            carryOut(survey, plan);
         }
     }
 
-    private void note(SiteSurvey seen) {
-        List<SiteNote> notes = SiteNote.of(seen);
+    private void note(SiteSurvey survey) {
+        List<SiteNote> notes = SiteNote.of(survey);
         status = "notes " + notes.size() + " numbers of pods";
         Futures.all(notes.stream()
-                        .map(each -> cluster(scope.to(), each.cluster())
-                                .update(Kind.DEPLOYMENT, each.seen(), each.wanted(), WriteOptions.FOR_REAL))
+                        .map(note -> note.write(cluster(note.cluster())))
                         .toList())
-                .whenComplete((done, failure) -> serial.execute(() -> {
-                    seen.silent().forEach(each -> hooks.log(each + " does not answer; what was noted of it stays"));
-                    if (failure == null) {
-                        hooks.log(
-                                notes.isEmpty()
-                                        ? "all numbers of pods were noted already"
-                                        : "noted the numbers of pods of " + CountText.of(notes.size(), "app"));
-                        end(Outcome.DONE, "", FailoverPlan.NOTHING);
-                    } else {
+                .whenComplete((written, failure) -> serial.execute(() -> {
+                    if (failure != null) {
                         end(
                                 Outcome.FAILED,
                                 "not all numbers of pods are noted, run it again: " + Causes.words(Causes.of(failure)),
                                 FailoverPlan.NOTHING);
+                        return;
+                    }
+                    if (!notes.isEmpty()) {
+                        hooks.log("noted the numbers of pods of " + CountText.of(notes.size(), "app"));
+                    } else if (survey.errors().isEmpty()) {
+                        hooks.log("all numbers of pods were noted already");
+                    }
+                    if (survey.errors().isEmpty()) {
+                        end(Outcome.DONE, "", FailoverPlan.NOTHING);
+                    } else {
+                        end(Outcome.OPEN, FailoverVerdict.unreachable(survey), FailoverPlan.NOTHING);
                     }
                 }));
     }
 
-    private boolean stopped(FailoverPlan plan) {
+    private boolean endsBecauseStopped(FailoverPlan plan) {
         if (stoppedBy != null) {
             end(Outcome.ABORTED, "stopped by " + stoppedBy + " before anything was changed", plan);
         }
         return stoppedBy != null;
     }
 
-    private void ask(SiteSurvey seen, FailoverPlan plan) {
-        String silent = String.join(", ", seen.silent());
-        status = "waits for a person who knows whether " + silent + " is off";
+    private void ask(SiteSurvey survey, FailoverPlan plan) {
+        if (endsBecauseStopped(plan)) {
+            return;
+        }
+        List<String> unreachable = List.copyOf(survey.unreachableGivers().keySet());
+        String names = String.join(", ", unreachable);
+        String targets = survey.receivers().stream().map(SiteSnapshot::cluster).collect(Collectors.joining(", "));
+        status = "waits for a person who knows whether " + names + " is off";
         question = hooks.areOff(
-                seen.silent(),
-                silent + (seen.silent().size() == 1 ? " does" : " do")
-                        + " not answer. Pods there may still run, and write"
-                        + " to the same data as those that would start in "
-                        + String.join(
-                                ", ",
-                                seen.to().stream().map(SiteSnapshot::cluster).toList()) + ". "
-                        + PlanText.summary(plan) + ". Is it certain that " + silent
-                        + (seen.silent().size() == 1 ? " is off?" : " are off?"));
-        question.whenComplete((no, failure) -> serial.execute(() -> {
-            if (stopped(plan)) {
-                return;
-            }
-            if (failure != null || !no.isEmpty()) {
+                unreachable,
+                names + (unreachable.size() == 1 ? " does" : " do") + " not answer. Pods there may still run, and write"
+                        + " to the same data as those that would start in " + targets + ". " + PlanText.summary(plan)
+                        + ". Is it certain that " + names + (unreachable.size() == 1 ? " is off?" : " are off?"));
+        question.whenComplete((objection, failure) -> serial.execute(() -> {
+            if (failure == null && objection.isEmpty()) {
+                carryOut(survey, plan);
+            } else if (!endsBecauseStopped(plan)) {
                 end(
                         Outcome.REFUSED,
-                        "nobody has said that " + silent + " is off, so nothing was changed: "
-                                + (failure == null ? no : Causes.words(Causes.of(failure))),
+                        "nobody has said that " + names + " is off, so nothing was changed: "
+                                + (failure == null ? objection : Causes.words(Causes.of(failure))),
                         plan);
-            } else {
-                carryOut(seen, plan);
             }
         }));
     }
 
-    private void carryOut(SiteSurvey seen, FailoverPlan plan) {
-        requests = new RequestSwitch(hooks, serial, plan.moves(), terms.partly());
-        MoveRun.Terms shared =
-                new MoveRun.Terms(terms, seen.lastTurn().next(ids.next(5)), scheduler, serial, requests, hooks::log);
-        status = "moves " + plan.moves().size() + " apps";
-        List<CompletableFuture<Result>> all = new ArrayList<>();
-        for (Move move : plan.moves()) {
-            Optional<Cluster> old = seen.silent().contains(move.from())
-                    ? Optional.empty()
-                    : Optional.of(cluster(scope.from(), move.from()));
-            MoveRun run = new MoveRun(move, shared, old, cluster(scope.to(), move.to()), ids);
+    private void carryOut(SiteSurvey survey, FailoverPlan plan) {
+        if (endsBecauseStopped(plan)) {
+            return;
+        }
+        Map<AppKey, List<Move>> byApp = plan.moves().stream()
+                .collect(Collectors.groupingBy(Move::app, LinkedHashMap::new, Collectors.toList()));
+        requests = new RequestSwitch(hooks, serial, byApp.keySet(), terms.partly());
+        MoveContext context = new MoveContext(
+                terms,
+                survey.lastTurn().next(ids.next(5)),
+                scheduler,
+                ids,
+                serial,
+                requests,
+                hooks::log,
+                new HashSet<>());
+        status = "moves " + CountText.of(byApp.size(), "app");
+        plan.moves().forEach(move -> progress.put(move, MoveProgress.of(move, State.MOVING, "")));
+        publish(plan);
+        List<CompletableFuture<Result>> ends = new ArrayList<>();
+        for (List<Move> moves : byApp.values()) {
+            MoveRun run = new MoveRun(moves, clusters(moves), context);
             runs.add(run);
-            CompletableFuture<Result> end = run.start();
-            end.thenAccept(this::ended);
-            all.add(end.thenCompose(this::recorded));
+            ends.add(run.start().thenCompose(end -> {
+                ended(end);
+                publish(plan);
+                return addToHistory(end).thenApply(written -> end);
+            }));
         }
-        Futures.all(all).thenAccept(ends -> serial.execute(() -> judge(plan, ends)));
-    }
-
-    /** Who is superseded for one app is so for all: the other run wants something else, or knows more. */
-    private void ended(Result move) {
-        if (move.ending().filter(Ending.SUPERSEDED::equals).isPresent()) {
-            requests.stop();
-            runs.forEach(MoveRun::stop);
-        }
-        requests.ended(
-                move.move(), Optional.of(move.why()).filter(why -> move.ending().isEmpty()));
-    }
-
-    /** An app that has moved is there already: a record that cannot be written does not change that. */
-    private CompletableFuture<Result> recorded(Result end) {
-        if (end.ending().filter(each -> each != Ending.SUPERSEDED).isEmpty()) {
-            return CompletableFuture.completedFuture(end);
-        }
-        Move move = end.move();
-        Cluster where = terms.back() ? cluster(scope.from(), move.from()) : cluster(scope.to(), move.to());
-        String text = terms.back()
-                ? "returned from " + move.to() + " to " + move.from()
-                : "moved from " + move.from() + " to " + move.to() + " with " + CountText.of(move.pods(), "pod");
-        AppDeeds.Deed deed = new AppDeeds.Deed(scheduler.now(), hooks.by(), text);
-        return AppDeeds.add(where, move.app().namespace(), move.app().app(), deed)
-                .handle((written, failure) -> {
-                    if (failure != null) {
-                        hooks.log(move.app().words() + ": not in the history: " + Causes.words(Causes.of(failure)));
+        Futures.all(ends)
+                .whenComplete((all, bug) -> serial.execute(() -> {
+                    if (bug != null) {
+                        result.completeExceptionally(bug);
+                        return;
                     }
-                    return end;
-                });
+                    FailoverResult verdict = FailoverVerdict.ofMoves(survey, plan, all, Optional.ofNullable(stoppedBy));
+                    if (verdict.outcome() == Outcome.DONE) {
+                        hooks.log(PlanText.conclusion(plan, verdict.moved().size(), terms.back()));
+                    }
+                    end(verdict);
+                }));
     }
 
-    private static Cluster cluster(List<FleetMember> members, String name) {
-        return new Fleet(members).member(name).orElseThrow().cluster();
+    private SortedMap<String, Cluster> clusters(List<Move> moves) {
+        SortedMap<String, Cluster> clusters = new TreeMap<>();
+        moves.forEach(move -> move.transfer().clusters().forEach(name -> clusters.put(name, cluster(name))));
+        return clusters;
     }
 
-    private void judge(FailoverPlan plan, List<Result> ends) {
-        List<String> moved = named(ends, Ending.DONE);
-        List<String> open = named(ends, Ending.OPEN);
-        List<String> left = ends.stream()
-                .filter(each -> each.ending().isEmpty())
-                .map(each -> each.move().words() + ": " + each.why())
-                .toList();
-        Optional<String> superseded = ends.stream()
-                .filter(each -> each.ending().filter(Ending.SUPERSEDED::equals).isPresent())
-                .map(Result::why)
-                .findFirst();
-        String sofar = moved.size() + open.size() + " of " + ends.size() + " apps have moved";
-        if (superseded.isPresent()) {
-            end(Outcome.ABORTED, superseded.get() + "; " + sofar, plan, moved, open);
-        } else if (stoppedBy != null && !left.isEmpty()) {
-            end(
-                    Outcome.ABORTED,
-                    "stopped by " + stoppedBy + "; " + sofar + "; run it again to go on",
-                    plan,
-                    moved,
-                    open);
-        } else if (!left.isEmpty()) {
-            end(
-                    Outcome.FAILED,
-                    sofar + "; these still run where they were, run it again to go on:\n"
-                            + String.join("\n", left.subList(0, Math.min(left.size(), MOST_NAMED)))
-                            + (left.size() > MOST_NAMED ? "\nand " + (left.size() - MOST_NAMED) + " more" : ""),
-                    plan,
-                    moved,
-                    open);
-        } else if (!open.isEmpty()) {
-            end(
-                    Outcome.OPEN,
-                    "all apps run in their new clusters. As soon as the old one answers, run the same again: it takes"
-                            + " the pods off there",
-                    plan,
-                    moved,
-                    open);
-        } else {
-            hooks.log(moved.size()
-                    + (moved.size() == 1 ? " app has " : " apps have ")
-                    + (terms.back() ? "returned" : "moved"));
-            end(Outcome.DONE, "", plan, moved, open);
+    private void ended(Result end) {
+        State state =
+                switch (end.ending()) {
+                    case DONE -> terms.back() ? State.RETURNED : State.FAILED_OVER;
+                    case OPEN -> State.SOURCE_OFF;
+                    case SUPERSEDED, INCOMPLETE -> State.INCOMPLETE;
+                };
+        end.moves().forEach(move -> progress.put(move, MoveProgress.of(move, state, end.message())));
+        if (end.ending() == Ending.INCOMPLETE) {
+            hooks.log(end.app().words() + " has not moved: " + end.message());
         }
+        // A run that has lost one app stops for all of them: the later run expresses the newer intent.
+        if (end.ending() == Ending.SUPERSEDED) {
+            stopMoves();
+        }
+        requests.ended(end.app());
     }
 
-    private static List<String> named(List<Result> ends, Ending ending) {
-        return ends.stream()
-                .filter(each -> each.ending().filter(ending::equals).isPresent())
-                .map(each -> each.move().app().words())
-                .toList();
+    private void publish(FailoverPlan plan) {
+        List<MoveProgress> all = new ArrayList<>(progress.values());
+        plan.refused().forEach(refusal -> all.add(MoveProgress.of(refusal)));
+        plan.arrived().forEach(app -> all.add(MoveProgress.arrived(app)));
+        hooks.progress(all);
+    }
+
+    /** The app has moved even if its history cannot be written, so a failure is only logged. */
+    private CompletableFuture<Void> addToHistory(Result end) {
+        CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
+        if (!end.hasScaled() || end.ending() != Ending.DONE && end.ending() != Ending.OPEN) {
+            return written;
+        }
+        for (Move move : end.moves()) {
+            String text = terms.back()
+                    ? "returned from " + move.giver() + " to " + move.receiver()
+                    : "moved from " + move.giver() + " to " + move.receiver() + " with "
+                            + CountText.of(move.pods(), "pod");
+            AppDeeds.Deed entry = new AppDeeds.Deed(scheduler.now(), hooks.by(), text);
+            written = written.thenCompose(before -> AppDeeds.add(
+                    cluster(move.receiver()), move.app().namespace(), move.app().app(), entry));
+        }
+        return written.exceptionally(failure -> {
+            serial.execute(
+                    () -> hooks.log(end.app().words() + ": not in the history: " + Causes.words(Causes.of(failure))));
+            return null;
+        });
+    }
+
+    private Cluster cluster(String name) {
+        return Stream.concat(scope.from().stream(), scope.to().stream())
+                .filter(member -> member.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .cluster();
     }
 
     private void end(Outcome outcome, String reason, FailoverPlan plan) {
-        end(outcome, reason, plan, List.of(), List.of());
+        end(FailoverVerdict.unchanged(outcome, reason, plan));
     }
 
-    private void end(Outcome outcome, String reason, FailoverPlan plan, List<String> moved, List<String> open) {
+    private void end(FailoverResult verdict) {
         status = "ended";
-        result.complete(new FailoverResult(outcome, reason, plan, moved, open));
+        result.complete(verdict);
     }
 }

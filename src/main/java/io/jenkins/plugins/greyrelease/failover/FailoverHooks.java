@@ -25,6 +25,9 @@ public interface FailoverHooks {
         return CompletableFuture.completedFuture("");
     }
 
+    /** The state of all moves, when they start and whenever the move of an app ends. */
+    default void progress(List<MoveProgress> moves) {}
+
     /** Who asked for it, as the history names them. */
     String by();
 

@@ -2,43 +2,61 @@ package io.jenkins.plugins.greyrelease.failover;
 
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Where each app goes.
+ * The planned destination of each app.
  *
- * @param moves those that matter most first
- * @param refused apps that cannot go anywhere
- * @param remarks what else people should know
+ * @param moves by priority, highest first
+ * @param refused apps that cannot move
+ * @param arrived apps that already run in the destination, and have nothing left to move
+ * @param staying workloads that the failover leaves where they are, one line for each
+ * @param remarks assumptions and warnings
  */
-public record FailoverPlan(List<Move> moves, List<Refusal> refused, List<String> remarks) {
+public record FailoverPlan(
+        List<Move> moves, List<Refusal> refused, List<AppKey> arrived, List<String> staying, List<String> remarks) {
 
     /** Nothing could be planned. */
-    static final FailoverPlan NOTHING = new FailoverPlan(List.of(), List.of(), List.of());
+    static final FailoverPlan NOTHING = new FailoverPlan(List.of(), List.of(), List.of(), List.of(), List.of());
 
     public FailoverPlan {
         moves = List.copyOf(moves);
         refused = List.copyOf(refused);
+        arrived = List.copyOf(arrived);
+        staying = List.copyOf(staying);
         remarks = List.copyOf(remarks);
     }
 
     /**
-     * One app that leaves one cluster.
+     * The pods of one app that go from one cluster to another.
      *
-     * @param from the cluster that it leaves
-     * @param to the cluster that it goes to
-     * @param pods how many it has there, and needs here more than now
-     * @param priority value of its PriorityClass
-     * @param hpa name of what scales it there; empty: nothing does
+     * @param priority the value of its PriorityClass
+     * @param autoscalers the names of its HorizontalPodAutoscalers, by cluster
      */
-    public record Move(AppKey app, String from, String to, int pods, int priority, String hpa) {
-        /** {@code shop/cart from gd9-a}. */
-        String words() {
-            return app.words() + " from " + from;
+    public record Move(AppKey app, Transfer transfer, int pods, int priority, Map<String, String> autoscalers) {
+        public Move {
+            autoscalers = Map.copyOf(autoscalers);
+        }
+
+        /** The cluster that the pods leave. */
+        public String giver() {
+            return transfer.giver();
+        }
+
+        /** The cluster in which the pods start. */
+        public String receiver() {
+            return transfer.receiver();
         }
     }
 
-    /** @param reasons one for each cluster that it could go to, or one for all */
-    public record Refusal(AppKey app, String from, List<String> reasons) {
+    /**
+     * An app that cannot move.
+     *
+     * @param from the cluster that it should leave
+     * @param reasons one for each possible destination, or one for all
+     * @param isUnreachable whether the cause is an unreachable cluster
+     */
+    public record Refusal(AppKey app, String from, List<String> reasons, boolean isUnreachable) {
         public Refusal {
             reasons = List.copyOf(reasons);
         }
@@ -52,5 +70,10 @@ public record FailoverPlan(List<Move> moves, List<Refusal> refused, List<String>
     /** All pods that move. */
     public int pods() {
         return moves.stream().mapToInt(Move::pods).sum();
+    }
+
+    /** Whether an app cannot move because a cluster is unreachable. */
+    boolean needsUnreachableCluster() {
+        return refused.stream().anyMatch(Refusal::isUnreachable);
     }
 }

@@ -1,176 +1,226 @@
 package io.jenkins.plugins.greyrelease.failover;
 
-import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Move;
-import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Refusal;
-import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.failover.Placement.Guest;
+import io.jenkins.plugins.greyrelease.failover.Transfer.Scope;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Plans which app goes where. Apps of a higher priority choose first, and each goes to the cluster with most room among
+ * Plans a failover. Apps with a higher priority choose first. Each goes to the cluster with the most free CPU among
  * those that have everything it needs. Pure.
  */
-public final class FailoverPlanner {
-    private final List<SiteSnapshot> from;
-    private final List<String> silent;
-    private final Map<String, SiteRoom> to = new LinkedHashMap<>();
-    private final List<Move> moves = new ArrayList<>();
-    private final List<Refusal> refused = new ArrayList<>();
-    private final List<String> remarks = new ArrayList<>();
+final class FailoverPlanner {
 
-    private FailoverPlanner(List<SiteSnapshot> from, List<String> silent, List<SiteSnapshot> to) {
-        this.from = from;
-        this.silent = silent;
-        to.forEach(each -> this.to.put(each.cluster(), new SiteRoom(each)));
+    private final SiteSurvey survey;
+    private final PlanBuilder plan;
+    private final List<Candidate> candidates = new ArrayList<>();
+
+    /** @param options the transfers to choose from, all from the same giver */
+    private record Candidate(AppKey app, int priority, List<Transfer> options) {
+        String giver() {
+            return options.get(0).giver();
+        }
     }
 
-    /** @param seen with at least one cluster to go to */
-    public static FailoverPlan of(SiteSurvey seen) {
-        return new FailoverPlanner(seen.from(), seen.silent(), seen.to()).plan();
+    private FailoverPlanner(SiteSurvey survey) {
+        this.survey = survey;
+        this.plan = new PlanBuilder(survey);
     }
 
-    /** An app before it is known where it goes; {@code runs} is what its own cluster shows. */
-    private record Leaving(AppKey app, String from, Optional<Deployment> runs, int pods, int priority) {}
+    /** @param survey with at least one reachable target */
+    static FailoverPlan of(SiteSurvey survey) {
+        return new FailoverPlanner(survey).plan();
+    }
 
     private FailoverPlan plan() {
-        List<Leaving> all = new ArrayList<>();
-        from.forEach(site -> site.apps().forEach((key, runs) -> {
-            if (Workloads.replicas(runs) > 0) {
-                all.add(new Leaving(
-                        key, site.cluster(), Optional.of(runs), Workloads.replicas(runs), site.priority(runs)));
-            }
-        }));
-        silent.forEach(cluster -> assumed(cluster, all));
-        all.sort(Comparator.comparingInt((Leaving each) -> -each.priority())
-                .thenComparing(Leaving::app)
-                .thenComparing(Leaving::from));
-        all.forEach(this::place);
-        return new FailoverPlan(moves, refused, remarks);
-    }
-
-    /**
-     * What a cluster that does not answer ran: what was noted, if anything was; otherwise what other clusters run for
-     * themselves, with as many pods.
-     */
-    private void assumed(String cluster, List<Leaving> all) {
-        TreeSet<AppKey> apps = new TreeSet<>();
-        to.values().forEach(each -> apps.addAll(each.site().apps().keySet()));
-        boolean noted = apps.stream().anyMatch(app -> here(app)
-                .anyMatch(each -> MoveLabels.noted(each, cluster).isPresent()));
-        for (AppKey app : apps) {
-            int come = most(app, each -> MoveLabels.from(each, cluster));
-            int pods = come > 0
-                    ? come
-                    : noted
-                            ? most(app, each -> MoveLabels.noted(each, cluster).orElse(0))
-                            : most(app, each -> Workloads.replicas(each) - MoveLabels.guests(each));
-            if (pods > 0) {
-                int priority = to.values().stream()
-                        .filter(each -> each.site().apps().containsKey(app))
-                        .mapToInt(
-                                each -> each.site().priority(each.site().apps().get(app)))
-                        .max()
-                        .orElse(0);
-                all.add(new Leaving(app, cluster, Optional.empty(), pods, priority));
-            } else if (!noted) {
-                refused.add(new Refusal(
-                        app,
-                        cluster,
-                        List.of("it has no pods in " + String.join(", ", to.keySet())
-                                + ", and nobody has noted how many" + " it had in " + cluster + "; scale it by hand")));
-            }
+        for (SiteSnapshot site : survey.givers()) {
+            site.apps().keySet().forEach(app -> fromReachable(app, site.app(app).orElseThrow()));
         }
-        String others = String.join(", ", to.keySet());
-        remarks.add(cluster + " does not answer. "
-                + (noted
-                        ? "It is taken to run what was noted in " + others
-                        : "It is taken to run what " + others + (to.size() == 1 ? " runs" : " run")
-                                + ", with as many pods"));
+        survey.unreachableGivers().keySet().forEach(this::fromUnreachable);
+        candidates.sort(Comparator.comparingInt((Candidate candidate) -> -candidate.priority())
+                .thenComparing(Candidate::app)
+                .thenComparing(Candidate::giver));
+        candidates.forEach(this::place);
+        return plan.build();
     }
 
-    private Stream<Deployment> here(AppKey app) {
-        return to.values().stream()
-                .flatMap(each -> Stream.ofNullable(each.site().apps().get(app)));
-    }
-
-    private int most(AppKey app, ToIntFunction<Deployment> pods) {
-        return here(app).mapToInt(pods).max().orElse(0);
-    }
-
-    private void place(Leaving app) {
-        Optional<String> busy = app.runs().flatMap(runs -> Obstacles.underRelease(runs, app.from())
-                .or(() -> Obstacles.comesBack(source(app), runs)));
-        if (busy.isPresent()) {
-            refused.add(new Refusal(app.app(), app.from(), List.of(busy.get())));
+    private void fromReachable(AppKey app, AppSite source) {
+        SortedSet<String> homes = new TreeSet<>(source.runningShares().keySet());
+        if (homes.isEmpty()) {
+            fromEmpty(app, source);
             return;
         }
-        List<SiteRoom> begun = to.values().stream()
-                .filter(each -> each.site().apps().containsKey(app.app())
-                        && MoveLabels.from(each.site().apps().get(app.app()), app.from()) > 0)
-                .toList();
+        offer(app, homes, target -> new Transfer(Scope.EVERYTHING, source.cluster(), target, homes, new TreeMap<>()));
+    }
+
+    /** The source has no pods. An earlier move may be unfinished, or the target may have lost the pods since. */
+    private void fromEmpty(AppKey app, AppSite source) {
+        Placement state = source.recorded();
+        boolean isRecorded = false;
+        for (AppSite target : survey.receiving(app)) {
+            SortedMap<String, Integer> shares = sharesFrom(source.cluster(), target.recorded());
+            isRecorded |= !shares.isEmpty();
+            boolean isUnfinished = !state.claims().isEmpty()
+                    || shares.keySet().stream().anyMatch(target.recorded().claims()::containsKey)
+                    || target.available() < target.recorded().required();
+            if (!shares.isEmpty() && isUnfinished) {
+                resume(app, source, target, shares);
+            }
+        }
+        if (!isRecorded) {
+            state.movedTo().ifPresent(target -> fromLostRecord(app, source, target));
+        }
+    }
+
+    private static SortedMap<String, Integer> sharesFrom(String source, Placement target) {
+        SortedMap<String, Integer> shares = new TreeMap<>();
+        target.guests().forEach((home, guest) -> {
+            if (home.equals(source) || guest.via().filter(source::equals).isPresent()) {
+                shares.put(home, guest.pods());
+            }
+        });
+        if (target.ownPods() > 0 && target.claims().containsKey(target.cluster())) {
+            shares.put(target.cluster(), target.baseline());
+        }
+        return shares;
+    }
+
+    private void fromLostRecord(AppKey app, AppSite source, String movedTo) {
+        Optional<AppSite> target = survey.receiving(app).stream()
+                .filter(site -> site.cluster().equals(movedTo))
+                .filter(site -> site.recorded().movedTo().isEmpty())
+                .findFirst();
+        int pods = source.recorded().baseline();
+        if (survey.unreachableReceivers().containsKey(movedTo)) {
+            plan.rejectAsUnreachable(
+                    app,
+                    source.cluster(),
+                    "it was moved to " + movedTo + ", which is unreachable. If " + movedTo
+                            + " is off, fail over from there");
+        } else if (target.isPresent() && pods > 0) {
+            resume(app, source, target.get(), new TreeMap<>(Map.of(source.cluster(), pods)));
+        } else {
+            plan.leave(app, source.cluster(), "it has no pods in " + source.cluster() + ": it was moved to " + movedTo);
+        }
+    }
+
+    private void resume(AppKey app, AppSite source, AppSite target, SortedMap<String, Integer> shares) {
+        choose(app, List.of(transfer(Scope.EVERYTHING, source.cluster(), target.cluster(), shares)));
+    }
+
+    private void fromUnreachable(String source) {
+        List<String> guessed = new ArrayList<>();
+        for (AppKey app : survey.apps()) {
+            List<AppSite> targets = survey.receiving(app);
+            if (targets.isEmpty()) {
+                plan.leave(app, source, "it may run in " + source + ", and no target has its Deployment");
+                continue;
+            }
+            OptionalInt known = recordedPods(source, targets);
+            int pods = known.orElseGet(() -> targets.stream()
+                    .mapToInt(target -> target.observed().baseline())
+                    .max()
+                    .orElseThrow());
+            if (known.isEmpty() && pods == 0) {
+                plan.reject(
+                        app,
+                        source,
+                        List.of("it has no pods in " + String.join(", ", survey.receiverNames())
+                                + ", and nobody has noted how many it had in " + source + "; scale it by hand"));
+                continue;
+            }
+            if (known.isEmpty()) {
+                guessed.add(app.words());
+            }
+            fromOff(app, source, pods);
+        }
+        plan.remark(source + " does not answer. Its apps are counted from their notes"
+                + (guessed.isEmpty()
+                        ? ""
+                        : ". These have no note, and get as many pods as the target has for itself: "
+                                + String.join(", ", guessed))
+                + ". Its other workloads cannot be listed");
+    }
+
+    /** The pods of an open move from the source, or else those in its note. */
+    private static OptionalInt recordedPods(String source, List<AppSite> targets) {
+        OptionalInt moved = targets.stream()
+                .flatMap(target -> Stream.ofNullable(target.recorded().guests().get(source)))
+                .mapToInt(Guest::pods)
+                .max();
+        return moved.isPresent()
+                ? moved
+                : targets.stream()
+                        .flatMapToInt(target -> MoveLabels.noted(target.deployment(), source).stream())
+                        .max();
+    }
+
+    /** A target that had moved its own pods to the lost cluster needs no note to start them again. */
+    private void fromOff(AppKey app, String source, int pods) {
+        for (AppSite target : survey.receiving(app)) {
+            Placement state = target.recorded();
+            boolean isReturning = state.ownPods() > 0 && state.claims().containsKey(target.cluster());
+            if (state.baseline() > 0 && (state.isMovedTo(source) || isReturning)) {
+                SortedMap<String, Integer> own = new TreeMap<>(Map.of(target.cluster(), state.baseline()));
+                choose(app, List.of(transfer(Scope.GIVER_OFF, source, target.cluster(), own)));
+            }
+        }
+        if (pods > 0) {
+            SortedMap<String, Integer> share = new TreeMap<>(Map.of(source, pods));
+            offer(app, share.keySet(), target -> transfer(Scope.GIVER_OFF, source, target, share));
+        }
+    }
+
+    private static Transfer transfer(Scope scope, String giver, String receiver, SortedMap<String, Integer> shares) {
+        return new Transfer(scope, giver, receiver, new TreeSet<>(shares.keySet()), shares);
+    }
+
+    /** A move that has started continues with the same target. */
+    private void offer(AppKey app, Set<String> homes, Function<String, Transfer> toTarget) {
+        List<String> targets = survey.receiving(app).stream()
+                .filter(target -> homes.stream()
+                        .anyMatch(home -> target.recorded().guests().containsKey(home)
+                                || target.recorded().claims().containsKey(home)))
+                .map(AppSite::cluster)
+                .findFirst()
+                .map(List::of)
+                .orElseGet(() ->
+                        survey.receivers().stream().map(SiteSnapshot::cluster).toList());
+        choose(app, targets.stream().map(toTarget).toList());
+    }
+
+    private void choose(AppKey app, List<Transfer> options) {
+        candidates.add(new Candidate(app, survey.priority(app, options.get(0).giver()), options));
+    }
+
+    private void place(Candidate candidate) {
+        if (plan.rejectsLeaving(candidate.app(), candidate.options().get(0))) {
+            return;
+        }
+        // A cluster that gets its own pods back is preferred, because that closes a move.
+        Comparator<Transfer> preference = Comparator.comparing(
+                        (Transfer option) -> !option.homes().contains(option.receiver()))
+                .thenComparingLong(option -> -plan.freeCpu(option.receiver()));
         List<String> reasons = new ArrayList<>();
-        List<SiteRoom> choice = begun.isEmpty()
-                ? to.values().stream()
-                        .sorted(Comparator.comparingLong((SiteRoom each) -> -each.freeCpu()))
-                        .toList()
-                : begun.subList(0, 1);
-        for (SiteRoom each : choice) {
-            List<String> lacks = take(app, each);
-            if (lacks.isEmpty()) {
-                moves.add(new Move(
-                        app.app(),
-                        app.from(),
-                        each.site().cluster(),
-                        app.pods(),
-                        app.priority(),
-                        Obstacles.hpa(each.site(), each.site().apps().get(app.app()))));
-                otherVersion(app, each.site()).ifPresent(remarks::add);
+        for (Transfer option : candidate.options().stream().sorted(preference).toList()) {
+            List<String> obstacles = plan.add(candidate.app(), option, candidate.priority());
+            if (obstacles.isEmpty()) {
                 return;
             }
-            reasons.add(each.site().cluster() + ": " + String.join(", ", lacks));
+            reasons.add(option.receiver() + ": " + String.join(", ", obstacles));
         }
-        refused.add(new Refusal(app.app(), app.from(), reasons));
-    }
-
-    private SiteSnapshot source(Leaving app) {
-        return from.stream()
-                .filter(each -> each.cluster().equals(app.from()))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    /** Gives the app its room there, or says everything that is against it. */
-    private List<String> take(Leaving app, SiteRoom room) {
-        SiteSnapshot site = room.site();
-        Deployment here = site.apps().get(app.app());
-        if (here == null) {
-            return List.of("has no deployment " + app.app().words() + "; apply its manifest there, 0 pods will do");
-        }
-        int more = Math.max(0, app.pods() - MoveLabels.from(here, app.from()));
-        List<String> lacks = new ArrayList<>(room.against(app.app(), more));
-        app.runs().ifPresent(runs -> lacks.addAll(Obstacles.services(source(app), runs, site, here)));
-        return lacks.isEmpty() ? room.take(app.app(), more) : lacks;
-    }
-
-    /** Another version may be what somebody wants there, but not what they expect. */
-    private static Optional<String> otherVersion(Leaving app, SiteSnapshot site) {
-        PodTemplateSpec here = site.apps().get(app.app()).getSpec().getTemplate();
-        return app.runs()
-                .map(runs -> runs.getSpec().getTemplate())
-                .filter(runs -> !PodImages.same(runs, here))
-                .map(runs -> app.app().words() + " runs another version in " + site.cluster() + " ("
-                        + String.join(", ", PodImages.of(here)) + ") than in " + app.from() + " ("
-                        + String.join(", ", PodImages.of(runs)) + ")");
+        plan.reject(candidate.app(), candidate.giver(), reasons);
     }
 }

@@ -22,6 +22,8 @@ public record FailoverResult(Outcome outcome, String reason, FailoverPlan plan, 
         DONE,
         /** Nothing was changed. */
         REFUSED,
+        /** A cluster that is needed is unreachable. Nothing was changed. */
+        UNREACHABLE,
         /** Some apps are still where they were. */
         FAILED,
         ABORTED,

@@ -21,8 +21,13 @@ public record FailoverScope(List<FleetMember> from, List<FleetMember> to, List<S
     }
 
     /** Whether an app is meant. */
-    boolean has(AppKey app) {
-        return apps.isEmpty() || apps.stream().anyMatch(each -> isMeant(app, each));
+    public boolean has(AppKey app) {
+        return namespaces.contains(app.namespace()) && (apps.isEmpty() || names(app));
+    }
+
+    /** Whether the user has selected the app by its name. */
+    boolean names(AppKey app) {
+        return apps.stream().anyMatch(each -> isMeant(app, each));
     }
 
     static boolean isMeant(AppKey app, String text) {

@@ -2,44 +2,72 @@ package io.jenkins.plugins.greyrelease.failover;
 
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBuilder;
-import java.util.HashMap;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
- * The minimum of an HPA while pods run for other clusters: its own and theirs together. Requests come after the pods,
- * so the HPA would take the pods off before.
+ * Derives the minimum of a HorizontalPodAutoscaler from the minimum that its owner set and the app's
+ * {@link Placement}. Requests arrive after the pods, so without a higher minimum the autoscaler would remove the new
+ * pods first.
  */
-final class GuestMinimum {
-    /** A label: the minimum without them. */
-    static final String OWN = "failover.grey-release/min";
+public final class GuestMinimum {
+
+    /** Label: the minimum that the owner set. */
+    private static final String OWN = "failover.grey-release/min";
+
+    /** Label: the minimum that was written. If the spec differs from it, the owner has set a new minimum since. */
+    private static final String RAISED = "failover.grey-release/raised";
 
     private GuestMinimum() {}
 
-    /** The HPA as it should be; empty if it is. */
-    static Optional<HorizontalPodAutoscaler> write(HorizontalPodAutoscaler hpa, int guests) {
+    /** The minimum that is needed in this state, given the owner's minimum. It may exceed the maximum. */
+    public static int needed(int own, Placement state) {
+        int withGuests = state.ownPods() > 0 ? own + state.guestPods() : Math.max(own, state.guestPods());
+        // While pods arrive, the load per pod is low, and the autoscaler would also remove the cluster's own pods.
+        return state.claims().isEmpty() ? withGuests : Math.max(withGuests, state.required());
+    }
+
+    /** The autoscaler with the minimum for this state, and with {@code own} recorded as the owner's minimum. */
+    public static HorizontalPodAutoscaler derived(HorizontalPodAutoscaler hpa, int own, Placement state) {
+        int minimum = Math.min(needed(own, state), hpa.getSpec().getMaxReplicas());
         Map<String, String> labels =
-                new HashMap<>(Objects.requireNonNullElse(hpa.getMetadata().getLabels(), Map.of()));
-        int now = Objects.requireNonNullElse(hpa.getSpec().getMinReplicas(), 1);
-        String noted = labels.getOrDefault(OWN, "");
-        int own = noted.matches("\\d{1,9}") ? Integer.parseInt(noted) : now;
-        int wanted = Math.min(own + guests, hpa.getSpec().getMaxReplicas());
-        if (guests == 0) {
-            labels.remove(OWN);
-        } else {
+                new TreeMap<>(Objects.requireNonNullElse(hpa.getMetadata().getLabels(), Map.of()));
+        labels.keySet().removeAll(Set.of(OWN, RAISED));
+        if (!state.guests().isEmpty() || minimum != own) {
             labels.put(OWN, Integer.toString(own));
+            labels.put(RAISED, Integer.toString(minimum));
         }
-        if (now == wanted && noted.equals(labels.getOrDefault(OWN, ""))) {
-            return Optional.empty();
-        }
-        return Optional.of(new HorizontalPodAutoscalerBuilder(hpa)
+        return new HorizontalPodAutoscalerBuilder(hpa)
                 .editMetadata()
                 .withLabels(labels)
                 .endMetadata()
                 .editSpec()
-                .withMinReplicas(wanted)
+                .withMinReplicas(minimum)
                 .endSpec()
-                .build());
+                .build();
+    }
+
+    /** The autoscaler as it must be in this state; empty if it needs no write. */
+    static Optional<HorizontalPodAutoscaler> write(HorizontalPodAutoscaler hpa, Placement state) {
+        return Optional.of(derived(hpa, own(hpa), state))
+                .filter(wanted -> current(wanted) != current(hpa)
+                        || !Workloads.label(wanted, OWN).equals(Workloads.label(hpa, OWN)));
+    }
+
+    static int current(HorizontalPodAutoscaler hpa) {
+        return Objects.requireNonNullElse(hpa.getSpec().getMinReplicas(), 1);
+    }
+
+    /** The minimum that the owner set. */
+    public static int own(HorizontalPodAutoscaler hpa) {
+        String own = Workloads.label(hpa, OWN);
+        String raised = Workloads.label(hpa, RAISED);
+        // Format 2 did not record the minimum that it wrote.
+        boolean isUnchanged = raised.isEmpty() || raised.equals(Integer.toString(current(hpa)));
+        return isUnchanged && own.matches("\\d{1,9}") ? Integer.parseInt(own) : current(hpa);
     }
 }

@@ -1,191 +1,250 @@
 package io.jenkins.plugins.greyrelease.failover;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
-import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Move;
+import io.jenkins.plugins.greyrelease.failover.MoveStep.Cause;
 import io.jenkins.plugins.greyrelease.failover.MoveStep.End;
 import io.jenkins.plugins.greyrelease.failover.MoveStep.Ending;
+import io.jenkins.plugins.greyrelease.failover.MoveStep.Purpose;
 import io.jenkins.plugins.greyrelease.failover.MoveStep.Wait;
 import io.jenkins.plugins.greyrelease.failover.MoveStep.Write;
+import io.jenkins.plugins.greyrelease.failover.Transfer.Scope;
 import io.jenkins.plugins.greyrelease.kube.Kind;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
-import java.util.HashMap;
-import java.util.Map;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
+import io.jenkins.plugins.greyrelease.runtime.CountText;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
- * Decides the next step of one app from what both clusters show. Pure.
+ * Decides the next step for one app from a live read of its clusters. Pure.
  *
- * <p>An app must never run nowhere, though no write changes two clusters at once, and two runs may want the opposite.
- * So a run first writes its {@link Turn} to the Deployment that it relies on, reads both again, and only then lowers
- * the other one, under the resourceVersion that it has read. Of two runs, either the later one reads what the earlier
- * one has lowered, or a write of the earlier one conflicts.
+ * <p>A share must always run somewhere, although no write changes two clusters, two runs may want the opposite, and the
+ * lock may be missing or may expire during a slow write. So a run removes a share from the giver only after one read
+ * has shown its own claim in the receiver and no claim in the giver, and it writes with the resourceVersion of that
+ * read. A run that relies on the giver must claim the share there first. That claim either makes the write conflict, or
+ * follows it and starts the pods again.
  */
 final class MoveDecision {
-    private final Move move;
+
+    private final AppKey app;
+    private final List<Transfer> transfers;
     private final Turn turn;
-    private final MoveView seen;
+    private final MoveView view;
 
-    private MoveDecision(Move move, Turn turn, MoveView seen) {
-        this.move = move;
+    MoveDecision(AppKey app, List<Transfer> transfers, Turn turn, MoveView view) {
+        this.app = app;
+        this.transfers = transfers;
         this.turn = turn;
-        this.seen = seen;
+        this.view = view;
     }
 
-    /** On the way to the other cluster. */
-    static MoveStep away(Move move, Turn turn, MoveView seen) {
-        MoveDecision decision = new MoveDecision(move, turn, seen);
-        return decision.hindrance(seen.fresh()).orElseGet(decision::away);
+    /**
+     * The next step until the givers are scaled down.
+     *
+     * @param placed the result of {@link #placed} for earlier reads and writes
+     * @param isHoldOver whether the requests were switched, and the pods have been available for the hold since
+     * @param isLockedOut whether another process holds one of the app's Leases
+     */
+    MoveStep next(Set<String> placed, boolean isHoldOver, boolean isLockedOut) {
+        return first(transfer -> overtaken(transfer, placed))
+                .map(end -> first(this::withdraw).orElse(end))
+                .or(this::release)
+                .or(() -> first(transfer -> takeOver(transfer, isLockedOut)))
+                .or(() -> first(this::receive))
+                .or(() -> first(this::keepPods))
+                .or(() -> first(this::waitForPods))
+                .or(() -> isHoldOver
+                        ? first(this::give)
+                        : Optional.of(new Wait(Cause.HOLD, "its pods run in both clusters until the hold ends")))
+                .orElseGet(this::cleanUp);
     }
 
-    /** On the way back; {@code seen.old} must be there. */
-    static MoveStep back(Move move, Turn turn, MoveView seen) {
-        MoveDecision decision = new MoveDecision(move, turn, seen);
-        return decision.isBack()
-                ? new End(Ending.DONE, "")
-                : decision.hindrance(seen.old().orElseThrow()).orElseGet(decision::back);
-    }
-
-    /** @param relied the Deployment that has this run's turn on it, once the run has written to the app */
-    private Optional<MoveStep> hindrance(Deployment relied) {
-        boolean later = on(seen.fresh()).compareTo(turn) > 0
-                || seen.old().map(this::on).orElse(Turn.NONE).compareTo(turn) > 0
-                || seen.claimed() && !on(relied).equals(turn);
-        if (later) {
-            return Optional.of(new End(Ending.SUPERSEDED, "a later run goes on with " + move.words()));
+    /** The next step after the givers were scaled down. */
+    MoveStep cleanUp() {
+        for (AppSite site : view.sites().values()) {
+            Placement state = site.recorded();
+            Placement clean = state.withoutClaims((home, claim) -> !claim.isAfter(turn));
+            // The claim goes last, so that the next run finds the unfinished move if this one is killed.
+            Optional<MoveStep> step = minimum(Purpose.CLEAN_UP, site, clean);
+            if (step.isEmpty() && !clean.equals(state)) {
+                step = Optional.of(write(Purpose.CLEAN_UP, site, clean, site.replicas()));
+            }
+            if (step.isPresent()) {
+                return release().orElse(step.get());
+            }
         }
-        return Obstacles.underRelease(seen.fresh(), move.to())
-                .or(() -> seen.old().flatMap(old -> Obstacles.underRelease(old, move.from())))
-                .map(Wait::new);
+        boolean isOpen = transfers.stream().anyMatch(transfer -> transfer.scope() == Scope.GIVER_OFF);
+        return new End(isOpen ? Ending.OPEN : Ending.DONE, "");
     }
 
-    private Turn on(Deployment app) {
-        return Turn.on(app, move.from());
-    }
-
-    private MoveStep away() {
-        int here = MoveLabels.from(seen.fresh(), move.from());
-        int there = seen.old().map(Workloads::replicas).orElse(0);
-        if (seen.old().isPresent() && there == 0) {
-            return new End(Ending.DONE, "");
+    /** The shares that this run has brought into their receivers. */
+    Set<String> placed() {
+        Set<String> placed = new TreeSet<>();
+        for (Transfer transfer : transfers) {
+            Placement target = view.receiver(transfer).recorded();
+            homes(transfer).stream()
+                    .filter(home -> target.holds(home) && target.claimOn(home).equals(turn))
+                    .forEach(home -> placed.add(key(transfer, home)));
         }
-        int wanted = seen.old().isPresent() ? there : here > 0 ? here : move.pods();
-        if (here < wanted) {
-            int replicas = Workloads.replicas(seen.fresh()) + wanted - here;
-            return fresh(
-                    replicas,
-                    Map.of(
-                            MoveLabels.fromKey(move.from()),
-                            Integer.toString(wanted),
-                            MoveLabels.turnKey(move.from()),
-                            turn.label()),
-                    true);
-        }
-        if (!on(seen.fresh()).equals(turn)) {
-            return fresh(
-                    Workloads.replicas(seen.fresh()), Map.of(MoveLabels.turnKey(move.from()), turn.label()), false);
-        }
-        Optional<MoveStep> minimum = minimum();
-        if (minimum.isPresent()) {
-            return minimum.get();
-        }
-        if (!seen.settled()) {
-            return waitFor(seen.fresh(), move.to());
-        }
-        if (seen.old().isEmpty()) {
-            return new End(Ending.OPEN, "");
-        }
-        return old(
-                0,
-                Map.of(
-                        MoveLabels.PODS,
-                        Integer.toString(there),
-                        MoveLabels.TO,
-                        move.to(),
-                        MoveLabels.turnKey(move.from()),
-                        turn.label()),
-                true);
+        return placed;
     }
 
-    private boolean isBack() {
-        Deployment old = seen.old().orElseThrow();
-        return Workloads.replicas(old) > 0
-                && !hasLabels(old)
-                && MoveLabels.from(seen.fresh(), move.from()) == 0
-                && minimum().isEmpty();
+    private static String key(Transfer transfer, String home) {
+        return transfer.receiver() + "/" + home;
     }
 
-    private MoveStep back() {
-        Deployment old = seen.old().orElseThrow();
-        int here = MoveLabels.from(seen.fresh(), move.from());
-        if (here == 0 && Workloads.replicas(old) > 0) {
-            return minimum().orElseGet(() -> old(Workloads.replicas(old), noLabels(), false));
+    private Set<String> homes(Transfer transfer) {
+        Set<String> homes = new TreeSet<>(transfer.homes());
+        homes.addAll(transfer.arriving(view.giver(transfer)).keySet());
+        return homes;
+    }
+
+    private Optional<MoveStep> overtaken(Transfer transfer, Set<String> placed) {
+        Placement target = view.receiver(transfer).recorded();
+        Set<String> arriving = transfer.arriving(view.giver(transfer)).keySet();
+        for (String home : homes(transfer)) {
+            if (target.claimOn(home).isAfter(turn)
+                    || claimInGiver(transfer, home).isAfter(turn)) {
+                return Optional.of(new End(Ending.SUPERSEDED, "a later run has taken over " + app.words()));
+            }
+            // To record the move again would count its pods twice if only the labels were removed.
+            if (!target.holds(home) && placed.contains(key(transfer, home))) {
+                return Optional.of(new End(
+                        Ending.INCOMPLETE,
+                        "another run or client has removed the labels of its move in " + transfer.receiver()));
+            }
+            if (!target.holds(home) && !arriving.contains(home)) {
+                return Optional.of(new End(
+                        Ending.INCOMPLETE,
+                        "its pods were moved or scaled down in " + transfer.giver() + " after the plan was made"));
+            }
         }
-        if (Workloads.replicas(old) == 0) {
-            return old(
-                    Math.max(1, Workloads.number(old, MoveLabels.PODS, here)),
-                    Map.of(MoveLabels.turnKey(move.from()), turn.label()),
-                    true);
+        return Optional.empty();
+    }
+
+    /** Removes this run's claims on shares that it has not brought, because no later run may come to remove them. */
+    private Optional<MoveStep> withdraw(Transfer transfer) {
+        AppSite target = view.receiver(transfer);
+        Placement state = target.recorded();
+        return Optional.of(state.withoutClaims((home, claim) -> claim.equals(turn) && !state.holds(home)))
+                .filter(withdrawn -> !withdrawn.equals(state))
+                .map(withdrawn -> write(Purpose.CLAIM, target, withdrawn, target.replicas()));
+    }
+
+    private Turn claimInGiver(Transfer transfer, String home) {
+        return view.giver(transfer).map(site -> site.recorded().claimOn(home)).orElse(Turn.NONE);
+    }
+
+    private Optional<MoveStep> release() {
+        return view.sites().values().stream()
+                .flatMap(site -> Obstacles.underRelease(site).stream())
+                .<MoveStep>map(message -> new Wait(Cause.RELEASE, message))
+                .findFirst();
+    }
+
+    /**
+     * Replaces the claims of earlier runs. The new claim comes first, so that an earlier run cannot claim again. A run
+     * that waits for the lock claims too, so that runs which start meanwhile get a higher turn.
+     */
+    private Optional<MoveStep> takeOver(Transfer transfer, boolean isLockedOut) {
+        AppSite target = view.receiver(transfer);
+        Placement state = target.recorded();
+        Set<String> inGiver = homes(transfer);
+        inGiver.removeIf(home -> claimInGiver(transfer, home).equals(Turn.NONE));
+        Set<String> contested = homes(transfer);
+        contested.removeIf(home ->
+                !isLockedOut && !inGiver.contains(home) && !state.claims().containsKey(home));
+        if (!state.claimed(contested, turn).equals(state)) {
+            return Optional.of(
+                    write(Purpose.CLAIM, target, target.observed().claimed(contested, turn), target.replicas()));
         }
-        if (!on(old).equals(turn)) {
-            return old(Workloads.replicas(old), Map.of(MoveLabels.turnKey(move.from()), turn.label()), false);
+        return view.giver(transfer)
+                .filter(source -> !inGiver.isEmpty())
+                .map(source -> write(
+                        Purpose.CLAIM,
+                        source,
+                        source.recorded().withoutClaims((home, claim) -> inGiver.contains(home)),
+                        source.replicas()));
+    }
+
+    private Optional<MoveStep> receive(Transfer transfer) {
+        AppSite target = view.receiver(transfer);
+        if (received(transfer, target.recorded()).equals(target.recorded())) {
+            return Optional.empty();
         }
-        if (!seen.settled()) {
-            return waitFor(old, move.from());
-        }
-        Map<String, String> off = new HashMap<>();
-        off.put(MoveLabels.fromKey(move.from()), null);
-        off.put(MoveLabels.turnKey(move.from()), null);
-        // an autoscaler knows better how many pods the load needs
-        int fewer = seen.hpa().isPresent() ? 0 : here;
-        return fresh(Math.max(0, Workloads.replicas(seen.fresh()) - fewer), off, true);
+        Placement state = received(transfer, target.observed());
+        return tooMany(target, state)
+                .or(() -> Optional.of(
+                        write(Purpose.RAISE, target, state, Math.max(target.replicas(), state.required()))));
     }
 
-    private boolean hasLabels(Deployment old) {
-        return noLabels().keySet().stream()
-                .anyMatch(key -> !Workloads.label(old, key).isEmpty());
+    private Placement received(Transfer transfer, Placement before) {
+        return transfer.received(view.giver(transfer), view.receiver(transfer), before, turn.id())
+                .claimed(homes(transfer), turn);
     }
 
-    private Map<String, String> noLabels() {
-        Map<String, String> none = new HashMap<>();
-        none.put(MoveLabels.PODS, null);
-        none.put(MoveLabels.TO, null);
-        none.put(MoveLabels.turnKey(move.from()), null);
-        return none;
+    /** Restores the required replicas after the autoscaler or another client has lowered them. */
+    private Optional<MoveStep> keepPods(Transfer transfer) {
+        AppSite target = view.receiver(transfer);
+        Placement state = target.recorded();
+        return tooMany(target, state)
+                .or(() -> minimum(Purpose.RAISE, target, state))
+                .or(() -> target.replicas() < state.required()
+                        ? Optional.of(write(Purpose.RAISE, target, state, state.required()))
+                        : Optional.empty());
     }
 
-    /** An autoscaler must keep the pods that came, or take them off when they have gone. */
-    private Optional<MoveStep> minimum() {
-        return seen.hpa().flatMap(hpa -> GuestMinimum.write(hpa, MoveLabels.guests(seen.fresh()))
-                .map(wanted -> new Write<HorizontalPodAutoscaler>(
-                        false,
-                        Kind.HPA,
-                        hpa,
-                        wanted,
-                        move.to() + ": " + Kind.HPA.named(hpa.getMetadata().getName()) + " keeps at least "
-                                + wanted.getSpec().getMinReplicas() + " pods")));
+    private static Optional<MoveStep> tooMany(AppSite target, Placement state) {
+        return Obstacles.aboveMaximum(target, state.required())
+                .map(message -> new End(Ending.INCOMPLETE, target.cluster() + ": " + message));
     }
 
-    private MoveStep waitFor(Deployment app, String cluster) {
-        return new Wait(
-                MoveView.available(app) + " of " + Workloads.replicas(app) + " pods are available in " + cluster, true);
+    private Optional<MoveStep> waitForPods(Transfer transfer) {
+        int required = view.receiver(transfer).recorded().required();
+        int available = view.available().get(transfer.receiver());
+        return available >= required
+                ? Optional.empty()
+                : Optional.of(new Wait(
+                        Cause.PODS, available + " of " + required + " pods are available in " + transfer.receiver()));
     }
 
-    private MoveStep fresh(int replicas, Map<String, String> labels, boolean told) {
-        return write(false, move.to(), seen.fresh(), replicas, labels, told);
+    private Optional<MoveStep> give(Transfer transfer) {
+        return view.giver(transfer)
+                .filter(source -> !transfer.leaving(Optional.of(source)).isEmpty())
+                .map(source -> {
+                    Placement state = transfer.given(source);
+                    // The minimum goes first, or the autoscaler would start the pods again.
+                    return minimum(Purpose.LOWER, source, state)
+                            .orElseGet(() ->
+                                    write(Purpose.LOWER, source, state, Math.min(source.replicas(), state.required())));
+                });
     }
 
-    private MoveStep old(int replicas, Map<String, String> labels, boolean told) {
-        return write(true, move.from(), seen.old().orElseThrow(), replicas, labels, told);
+    private Optional<MoveStep> first(Function<Transfer, Optional<MoveStep>> step) {
+        return transfers.stream().map(step).flatMap(Optional::stream).findFirst();
     }
 
-    private static MoveStep write(
-            boolean old, String cluster, Deployment app, int replicas, Map<String, String> labels, boolean told) {
+    private static Optional<MoveStep> minimum(Purpose purpose, AppSite site, Placement state) {
+        return site.hpa().flatMap(hpa -> GuestMinimum.write(hpa, state).map(wanted -> {
+            int pods = GuestMinimum.current(wanted);
+            String message = pods == GuestMinimum.current(hpa)
+                    ? ""
+                    : site.cluster() + ": " + Kind.HPA.named(hpa.getMetadata().getName()) + " keeps at least "
+                            + CountText.of(pods, "pod");
+            return new Write<>(purpose, site.cluster(), Kind.HPA, hpa, wanted, message);
+        }));
+    }
+
+    private static MoveStep write(Purpose purpose, AppSite site, Placement state, int replicas) {
         return new Write<>(
-                old,
+                purpose,
+                site.cluster(),
                 Kind.DEPLOYMENT,
-                app,
-                MoveLabels.write(app, replicas, labels),
-                told ? cluster + ": " + Workloads.replicas(app) + " -> " + replicas + " pods" : "");
+                site.deployment(),
+                MoveLabels.write(site.deployment(), state, replicas),
+                replicas == site.replicas()
+                        ? ""
+                        : site.cluster() + ": " + site.replicas() + " -> " + replicas + " pods");
     }
 }

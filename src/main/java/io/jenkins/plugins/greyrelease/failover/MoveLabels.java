@@ -1,91 +1,97 @@
 package io.jenkins.plugins.greyrelease.failover;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.jenkins.plugins.greyrelease.failover.Placement.Guest;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How far a move is: labels on the app's two Deployments, each set in the write that it speaks of. Labels, since
- * {@code kubectl rollout undo} brings back old annotations. Releases leave them alone.
+ * Stores a {@link Placement} in labels of the app's Deployment, in the same write as the replicas. They are labels
+ * because {@code kubectl rollout undo} restores old annotations. Releases do not change them.
  */
 public final class MoveLabels {
-    private static final String PREFIX = "failover.grey-release/";
-    /** How many pods the app had here before it moved away. */
-    static final String PODS = PREFIX + "pods";
-    /** The cluster that it moved to. */
-    static final String TO = PREFIX + "to";
-    /** With the name of a cluster: how many pods run here for that one. */
-    private static final String FROM = "from.grey-release/";
-    /** With the name of the cluster that the app leaves: whose turn it is, see {@link Turn}. In both clusters. */
-    private static final String TURN = "turn.grey-release/";
-    /** With the name of a cluster: how many pods the app had there when somebody last noted it. */
-    private static final String NOTED = "noted.grey-release/";
+
+    /** The baseline. Every Deployment that a failover affects has this label. */
+    static final String BASELINE = "failover.grey-release/pods";
+
+    private static final String MOVED_TO = "failover.grey-release/to";
+
+    // These prefixes are followed by the name of a share's home cluster.
+    private static final String GUEST_PODS = "from.grey-release/";
+    private static final String GUEST_ID = "move.grey-release/";
+    private static final String GUEST_VIA = "via.grey-release/";
+    private static final String CLAIM = "claim.grey-release/";
+    private static final String NOTE = "noted.grey-release/";
+
+    /** Format 2 left the turn of the last run on both Deployments, also after the move had finished. */
+    private static final String FORMAT_2_TURN = "turn.grey-release/";
+
+    private static final List<String> STATE =
+            List.of(BASELINE, MOVED_TO, GUEST_PODS, GUEST_ID, GUEST_VIA, CLAIM, FORMAT_2_TURN);
 
     private MoveLabels() {}
 
-    /** How many pods run here in place of those of another cluster; 0 if none do. */
-    static int from(Deployment deployment, String cluster) {
-        return Workloads.number(deployment, FROM + cluster, 0);
+    /**
+     * Reads the recorded state. Without labels, the baseline is the Deployment's replicas.
+     *
+     * @param autoscaled whether a HorizontalPodAutoscaler scales the Deployment
+     */
+    public static Placement read(String cluster, Deployment app, boolean autoscaled) {
+        SortedMap<String, Guest> guests = new TreeMap<>();
+        homes(app, GUEST_PODS).stream()
+                .filter(home -> Workloads.number(app, GUEST_PODS + home, 0) > 0)
+                .forEach(home -> guests.put(home, guest(app, home)));
+        SortedMap<String, Turn> claims = new TreeMap<>();
+        homes(app, CLAIM).forEach(home -> claims.put(home, Turn.parse(Workloads.label(app, CLAIM + home))));
+        Placement shares = new Placement(cluster, 0, label(app, MOVED_TO), guests, claims);
+        return shares.withBaseline(baseline(app, shares, autoscaled));
     }
 
-    /** How many pods the app had in another cluster; empty: nobody has noted it. */
-    static OptionalInt noted(Deployment deployment, String cluster) {
-        int pods = Workloads.number(deployment, NOTED + cluster, -1);
-        return pods < 0 ? OptionalInt.empty() : OptionalInt.of(pods);
+    private static Guest guest(Deployment app, String home) {
+        String id = label(app, GUEST_ID + home)
+                .or(() -> label(app, FORMAT_2_TURN + home)
+                        .map(turn -> Turn.parse(turn).id()))
+                .filter(found -> !found.isEmpty())
+                .orElse("unknown");
+        return new Guest(id, Workloads.number(app, GUEST_PODS + home, 0), label(app, GUEST_VIA + home));
     }
 
-    /** The same app with what another cluster shows of it. */
-    static Deployment note(Deployment deployment, String cluster, int pods) {
-        return write(deployment, Workloads.replicas(deployment), Map.of(NOTED + cluster, Integer.toString(pods)));
-    }
-
-    /** How many pods run here for other clusters. */
-    static int guests(Deployment deployment) {
-        Map<String, String> labels = deployment.getMetadata().getLabels();
-        return labels == null
-                ? 0
-                : labels.keySet().stream()
-                        .filter(key -> key.startsWith(FROM))
-                        .mapToInt(key -> Workloads.number(deployment, key, 0))
-                        .sum();
-    }
-
-    /** Whether a write was a step of a move. */
-    public static boolean isStep(HasMetadata before, HasMetadata after) {
-        return before.getMetadata().getLabels() != after.getMetadata().getLabels()
-                && !own(before).equals(own(after));
-    }
-
-    private static Map<String, String> own(HasMetadata object) {
-        Map<String, String> own = new HashMap<>();
-        if (object.getMetadata().getLabels() != null) {
-            object.getMetadata().getLabels().forEach((key, value) -> {
-                if (key.startsWith(PREFIX) || key.startsWith(FROM) || isTurn(key) || key.startsWith(NOTED)) {
-                    own.put(key, value);
-                }
-            });
+    private static int baseline(Deployment app, Placement shares, boolean autoscaled) {
+        int replicas = Workloads.replicas(app);
+        int guests = shares.guestPods();
+        int recorded = Workloads.number(app, BASELINE, -1);
+        if (recorded >= 0) {
+            // Format 2 left guests recorded in a cluster that it emptied, and counted them in this label.
+            boolean includesGuests = replicas == 0 && homes(app, GUEST_ID).isEmpty();
+            return includesGuests ? Math.max(0, recorded - guests) : recorded;
         }
-        return own;
+        // Format 2 recorded no baseline in the target. With fewer replicas than guests, the replicas were reset.
+        int own = replicas < guests ? replicas : replicas - guests;
+        // An autoscaler may have removed the difference, so it does not prove that the cluster was a standby.
+        return autoscaled && replicas > 0 ? Math.max(1, own) : own;
     }
 
-    /** One write: number of pods and labels; a value of null takes a label off. */
-    static Deployment write(Deployment seen, int replicas, Map<String, String> changes) {
-        Map<String, String> labels = new TreeMap<>();
-        if (seen.getMetadata().getLabels() != null) {
-            labels.putAll(seen.getMetadata().getLabels());
+    /** The Deployment with this state and these replicas. A Deployment that is at rest has no labels of the state. */
+    static Deployment write(Deployment seen, Placement state, int replicas) {
+        Map<String, String> labels = new TreeMap<>(labels(seen));
+        labels.keySet().removeIf(MoveLabels::isState);
+        if (!state.isAtRest()) {
+            labels.put(BASELINE, Integer.toString(state.baseline()));
         }
-        changes.forEach((key, value) -> {
-            if (value == null) {
-                labels.remove(key);
-            } else {
-                labels.put(key, value);
-            }
+        state.movedTo().ifPresent(target -> labels.put(MOVED_TO, target));
+        state.guests().forEach((home, guest) -> {
+            labels.put(GUEST_PODS + home, Integer.toString(guest.pods()));
+            labels.put(GUEST_ID + home, guest.id());
+            guest.via().ifPresent(via -> labels.put(GUEST_VIA + home, via));
         });
+        state.claims().forEach((home, turn) -> labels.put(CLAIM + home, turn.label()));
         return new DeploymentBuilder(seen)
                 .editMetadata()
                 .withLabels(labels)
@@ -96,17 +102,32 @@ public final class MoveLabels {
                 .build();
     }
 
-    /** The key of the latest run that moves the app out of this cluster, or back. */
-    static String turnKey(String cluster) {
-        return TURN + cluster;
+    /** The number of pods that was noted for another cluster; empty if there is no note. */
+    static OptionalInt noted(Deployment app, String cluster) {
+        int pods = Workloads.number(app, noteKey(cluster), -1);
+        return pods < 0 ? OptionalInt.empty() : OptionalInt.of(pods);
     }
 
-    static boolean isTurn(String key) {
-        return key.startsWith(TURN);
+    static String noteKey(String cluster) {
+        return NOTE + cluster;
     }
 
-    /** The key under which pods for this cluster are noted. */
-    static String fromKey(String cluster) {
-        return FROM + cluster;
+    private static boolean isState(String key) {
+        return STATE.stream().anyMatch(key::startsWith);
+    }
+
+    private static List<String> homes(Deployment app, String prefix) {
+        return labels(app).keySet().stream()
+                .filter(key -> key.startsWith(prefix))
+                .map(key -> key.substring(prefix.length()))
+                .toList();
+    }
+
+    private static Optional<String> label(Deployment app, String key) {
+        return Optional.of(Workloads.label(app, key)).filter(value -> !value.isEmpty());
+    }
+
+    private static Map<String, String> labels(Deployment app) {
+        return Objects.requireNonNullElse(app.getMetadata().getLabels(), Map.of());
     }
 }

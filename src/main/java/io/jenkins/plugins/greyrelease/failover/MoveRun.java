@@ -2,226 +2,285 @@ package io.jenkins.plugins.greyrelease.failover;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Move;
+import io.jenkins.plugins.greyrelease.failover.MoveStep.Cause;
 import io.jenkins.plugins.greyrelease.failover.MoveStep.End;
 import io.jenkins.plugins.greyrelease.failover.MoveStep.Ending;
+import io.jenkins.plugins.greyrelease.failover.MoveStep.Purpose;
 import io.jenkins.plugins.greyrelease.failover.MoveStep.Wait;
 import io.jenkins.plugins.greyrelease.failover.MoveStep.Write;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
-import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
-import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
- * Carries out one move: looks at the app in both clusters, does the one thing that {@link MoveDecision} says, and looks
- * again.
+ * Moves one app: reads it in its clusters, carries out the one step that {@link MoveDecision} returns, and reads again.
  *
  * <p>Threads: everything on the failover's own executor.
  */
 final class MoveRun {
+
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
-    /** A cluster that has not answered for so long is asked by the next run, which may ask people about it. */
-    private static final Duration LONGEST_SILENCE = Duration.ofMinutes(3);
+    /** After this time the move fails, so that the next run can ask whether the cluster is off. */
+    private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(3);
 
-    private final Move move;
-    private final Terms terms;
-    private final Optional<Cluster> old;
-    private final Cluster fresh;
-    private final Backoff patience;
-    private final Backoff trouble;
+    /** A write that is needed more often than this is being reverted by another client. */
+    private static final int MAX_REPEATS = 3;
+
+    private final AppKey app;
+    private final List<Move> moves;
+    private final MoveContext context;
+    private final SortedMap<String, Cluster> clusters;
+    private final MoveReader reader;
+    private final AppLocks locks;
+    private final Backoff polls;
+    private final Backoff retries;
+    private final Set<String> placed = new TreeSet<>();
+    private final Map<List<Object>, Integer> writes = new HashMap<>();
     private final CompletableFuture<Result> result = new CompletableFuture<>();
-    private Duration begun;
-    private Duration heardAt;
-    private Duration upSince;
+    private Duration startedAt;
+    private Duration lastReadAt;
+    private Duration availableSince;
     private Scheduler.Timer timer;
-    private boolean claimed;
-    private boolean stopping;
+    private boolean isCleaningUp;
+    private boolean isWaitingForLock;
+    private boolean isStopping;
+    private boolean hasScaled;
     private String waitsFor = "";
 
     /**
-     * What all moves of one run share.
+     * How the move of an app ended.
      *
-     * @param requests lets them follow the apps
-     * @param log takes lines for people
+     * @param message why it is not complete; empty if it is
+     * @param hasScaled whether this run has changed any replicas
      */
-    record Terms(
-            FailoverTerms how,
-            Turn turn,
-            Scheduler scheduler,
-            Executor serial,
-            RequestSwitch requests,
-            Consumer<String> log) {}
+    record Result(AppKey app, List<Move> moves, Ending ending, String message, boolean hasScaled) {}
 
     /**
-     * How it ended.
-     *
-     * @param ending empty: it failed, or was stopped
-     * @param why what hinders it; empty if nothing did
+     * @param moves all planned moves of the app
+     * @param clusters their clusters, without those that are declared off
      */
-    record Result(Move move, Optional<Ending> ending, String why) {}
-
-    /** @param old the cluster that the app leaves; empty: a person has said that it is off */
-    MoveRun(Move move, Terms terms, Optional<Cluster> old, Cluster fresh, Ids ids) {
-        this.move = move;
-        this.terms = terms;
-        this.old = old;
-        this.fresh = fresh;
-        this.patience = new Backoff(ids, Duration.ofSeconds(2), LONGEST_WAIT);
-        this.trouble = new Backoff(ids, Duration.ofSeconds(1), Duration.ofSeconds(15));
-        this.begun = terms.scheduler().elapsed();
-        this.heardAt = begun;
+    MoveRun(List<Move> moves, SortedMap<String, Cluster> clusters, MoveContext context) {
+        this.app = moves.get(0).app();
+        this.moves = List.copyOf(moves);
+        this.context = context;
+        this.clusters = clusters;
+        Map<String, String> autoscalers = new HashMap<>();
+        moves.forEach(move -> autoscalers.putAll(move.autoscalers()));
+        Set<String> receivers =
+                moves.stream().map(move -> move.transfer().receiver()).collect(Collectors.toSet());
+        this.reader = new MoveReader(app, clusters, receivers, autoscalers);
+        this.locks = new AppLocks(app, clusters, context, this::locked);
+        this.polls = new Backoff(context.ids(), Duration.ofSeconds(2), LONGEST_WAIT);
+        this.retries = new Backoff(context.ids(), Duration.ofSeconds(1), Duration.ofSeconds(15));
+        this.startedAt = now();
+        this.lastReadAt = startedAt;
     }
 
-    /** Never fails. */
+    /** The future never fails. */
     CompletableFuture<Result> start() {
-        look();
+        read();
         return result;
     }
 
-    /** Begins nothing new. */
+    /** Starts no further write. */
     void stop() {
-        stopping = true;
+        isStopping = true;
+        readNow();
+    }
+
+    private void locked() {
+        if (isWaitingForLock) {
+            readNow();
+        }
+    }
+
+    private void readNow() {
         if (timer != null) {
             timer.cancel();
             timer = null;
-            look();
+            read();
         }
     }
 
-    private void look() {
-        if (stopping) {
-            end(Optional.empty(), "stopped" + (waitsFor.isEmpty() ? "" : "; " + waitsFor));
+    private void read() {
+        isWaitingForLock = false;
+        if (isStopping) {
+            end(Ending.INCOMPLETE, "stopped" + (waitsFor.isEmpty() ? "" : "; " + waitsFor));
             return;
         }
-        String namespace = move.app().namespace();
-        String name = move.app().app();
-        CompletableFuture<Optional<Deployment>> there = old.isEmpty()
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : old.get().get(Kind.DEPLOYMENT, namespace, name).thenApply(Optional::of);
-        CompletableFuture<Deployment> here = fresh.get(Kind.DEPLOYMENT, namespace, name);
-        CompletableFuture<Optional<HorizontalPodAutoscaler>> hpa = move.hpa().isEmpty()
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : KubeCalls.find(fresh, Kind.HPA, namespace, move.hpa());
-        CompletableFuture.allOf(there, here, hpa)
-                .whenComplete((all, failure) -> terms.serial().execute(() -> {
-                    if (failure == null) {
-                        decide(there.join(), here.join(), hpa.join());
-                    } else {
-                        failed(failure, "look at " + move.app().words());
-                    }
-                }));
-    }
-
-    private void decide(Optional<Deployment> there, Deployment here, Optional<HorizontalPodAutoscaler> hpa) {
-        heardAt = terms.scheduler().elapsed();
-        Deployment relied = terms.how().back() ? there.orElse(here) : here;
-        Duration now = terms.scheduler().elapsed();
-        if (!MoveView.isUp(relied)) {
-            upSince = null;
-        } else if (upSince == null) {
-            upSince = now;
-        }
-        boolean settled =
-                upSince != null && now.minus(upSince).compareTo(terms.how().hold()) >= 0;
-        MoveView seen = new MoveView(there, here, hpa, settled, claimed);
-        MoveStep next = terms.how().back()
-                ? MoveDecision.back(move, terms.turn(), seen)
-                : MoveDecision.away(move, terms.turn(), seen);
-        if (next instanceof End end) {
-            end(Optional.of(end.ending()), end.why());
-        } else if (next instanceof Wait wait
-                && wait.pods()
-                && upSince != null
-                && !terms.requests().answer().equals(Optional.of(""))) {
-            followed();
-        } else if (next instanceof Wait wait) {
-            waitsFor = wait.why();
-            again(upSince == null ? patience.next() : pause(terms.how().hold().minus(now.minus(upSince))));
-        } else if (next instanceof Write<?> write) {
-            write(write);
-        }
-    }
-
-    /** The pods are up, and the requests do not come to them yet. The time until they do counts for no app. */
-    private void followed() {
-        terms.requests().up(move);
-        Optional<String> why = terms.requests().answer();
-        if (why.isPresent()) {
-            end(Optional.empty(), "the requests do not follow: " + why.get());
-            return;
-        }
-        upSince = null;
-        begun = terms.scheduler().elapsed();
-        waitsFor = "its pods are up, its requests have to follow";
-        again(patience.next());
-    }
-
-    /** Pods that go down meanwhile are noticed. */
-    private static Duration pause(Duration left) {
-        return left.compareTo(LONGEST_WAIT) < 0 ? left : LONGEST_WAIT;
-    }
-
-    private <T extends HasMetadata> void write(Write<T> write) {
-        if (stopping) {
-            look();
-            return;
-        }
-        // whatever becomes of it, its turn may be there from now on
-        Cluster cluster = write.old() ? old.orElseThrow() : fresh;
-        cluster.update(write.kind(), write.seen(), write.wanted(), WriteOptions.FOR_REAL)
-                .whenComplete((done, failure) -> terms.serial().execute(() -> {
-                    if (failure != null) {
-                        failed(failure, "scale " + move.app().words());
-                        return;
-                    }
-                    claimed |= write.old() == terms.how().back();
-                    upSince = null;
-                    trouble.reset();
-                    if (!write.why().isEmpty()) {
-                        terms.log().accept(move.app().words() + ": " + write.why());
-                    }
-                    look();
-                }));
-    }
-
-    private void failed(Throwable failure, String doing) {
-        KubeException cause = KubeCalls.cause(fresh.name(), doing, failure);
-        boolean silent = terms.scheduler().elapsed().minus(heardAt).compareTo(LONGEST_SILENCE) > 0;
-        if (cause.passing() && !silent) {
-            waitsFor = cause.getMessage();
-            again(trouble.next(cause.retryAfter()));
-        } else {
-            end(Optional.empty(), cause.getMessage());
-        }
-    }
-
-    private void again(Duration delay) {
-        if (terms.scheduler().elapsed().minus(begun).compareTo(terms.how().timeout()) >= 0) {
-            end(Optional.empty(), waitsFor);
-            return;
-        }
-        Duration least = delay.isNegative() || delay.isZero() ? Duration.ofMillis(1) : delay;
-        timer = terms.scheduler().after(least, () -> terms.serial().execute(() -> {
-            if (timer != null) {
-                timer = null;
-                look();
+        reader.read().whenComplete((view, failure) -> context.serial().execute(() -> {
+            if (failure == null) {
+                decide(view);
+            } else {
+                failed(failure, "read " + app.words());
             }
         }));
     }
 
-    private void end(Optional<Ending> ending, String why) {
-        waitsFor = "";
-        result.complete(new Result(move, ending, why));
+    private void decide(MoveView view) {
+        lastReadAt = now();
+        MoveDecision decision = decision(view);
+        MoveStep next = isCleaningUp ? decision.cleanUp() : decision.next(placed, isHoldOver(), locks.isBlocked());
+        placed.addAll(decision.placed());
+        if (next instanceof End end) {
+            end(end.ending(), end.message());
+        } else if (next instanceof Wait wait) {
+            await(wait);
+        } else if (next instanceof Write<?> write) {
+            write(write, view);
+        }
+    }
+
+    private MoveDecision decision(MoveView view) {
+        return new MoveDecision(app, moves.stream().map(Move::transfer).toList(), context.turn(), view);
+    }
+
+    private boolean isHoldOver() {
+        return availableSince != null && holdLeft().compareTo(Duration.ZERO) <= 0;
+    }
+
+    private Duration holdLeft() {
+        return context.terms().hold().minus(now().minus(availableSince));
+    }
+
+    private void await(Wait wait) {
+        if (wait.cause() == Cause.HOLD) {
+            hold(wait);
+            return;
+        }
+        availableSince = null;
+        if (wait.cause() == Cause.RELEASE) {
+            locks.release();
+            report(wait.message());
+        } else {
+            locks.acquire();
+            waitsFor = wait.message();
+        }
+        readLater(polls.next());
+    }
+
+    private void hold(Wait wait) {
+        context.requests().available(app, moves);
+        Optional<String> failure = context.requests().answer();
+        if (failure.isEmpty()) {
+            // The switch waits for other apps, which another run may have locked, or for a person. Neither may block a
+            // release, or count against this app's timeout.
+            locks.release();
+            startedAt = now();
+            waitsFor = "its pods are available, and the requests are not switched yet";
+            readLater(polls.next());
+        } else if (failure.get().isEmpty()) {
+            locks.acquire();
+            availableSince = availableSince == null ? now() : availableSince;
+            waitsFor = wait.message();
+            readLater(holdLeft().compareTo(LONGEST_WAIT) < 0 ? holdLeft() : LONGEST_WAIT);
+        } else {
+            end(Ending.INCOMPLETE, "the requests do not follow: " + failure.get());
+        }
+    }
+
+    private <T extends HasMetadata> void write(Write<T> write, MoveView view) {
+        if (isStopping) {
+            read();
+            return;
+        }
+        if (write.purpose() != Purpose.CLAIM && !locks.acquire()) {
+            report(locks.obstacle());
+            isWaitingForLock = true;
+            readLater(polls.next());
+            return;
+        }
+        if (writes.getOrDefault(write.effect(), 0) >= MAX_REPEATS) {
+            end(
+                    Ending.INCOMPLETE,
+                    "another client keeps reverting "
+                            + write.kind().named(write.seen().getMetadata().getName()) + " in " + write.cluster()
+                            + ". If a GitOps tool manages it, suspend that tool");
+            return;
+        }
+        isCleaningUp = write.purpose() == Purpose.CLEAN_UP;
+        if (write.purpose() == Purpose.RAISE) {
+            availableSince = null;
+        }
+        clusters.get(write.cluster())
+                .update(write.kind(), write.seen(), write.wanted(), WriteOptions.FOR_REAL)
+                .whenComplete((written, failure) -> context.serial().execute(() -> {
+                    if (failure == null) {
+                        written(write, view);
+                    } else {
+                        failed(failure, "scale " + app.words());
+                    }
+                }));
+    }
+
+    private void written(Write<?> write, MoveView view) {
+        retries.reset();
+        polls.reset();
+        writes.merge(write.effect(), 1, Integer::sum);
+        if (write.wanted() instanceof Deployment deployment) {
+            placed.addAll(decision(view.with(write.cluster(), deployment)).placed());
+        }
+        if (!write.message().isEmpty()) {
+            hasScaled = true;
+            context.log().accept(app.words() + ": " + write.message());
+        }
+        read();
+    }
+
+    private void report(String message) {
+        if (!message.isEmpty() && !message.equals(waitsFor)) {
+            context.log().accept(app.words() + " waits: " + message);
+        }
+        waitsFor = message.isEmpty() ? "its lock is not acquired yet" : message;
+    }
+
+    private void failed(Throwable failure, String action) {
+        KubeException cause = KubeCalls.cause(String.join(", ", clusters.keySet()), action, failure);
+        if (cause.passing() && now().minus(lastReadAt).compareTo(LONGEST_OUTAGE) <= 0) {
+            waitsFor = cause.getMessage();
+            readLater(retries.next(cause.retryAfter()));
+        } else {
+            end(Ending.INCOMPLETE, cause.getMessage());
+        }
+    }
+
+    private void readLater(Duration delay) {
+        if (now().minus(startedAt).compareTo(context.terms().timeout()) >= 0) {
+            end(Ending.INCOMPLETE, waitsFor);
+            return;
+        }
+        Duration wait = isStopping || delay.isNegative() || delay.isZero() ? Duration.ofMillis(1) : delay;
+        timer = context.scheduler().after(wait, () -> context.serial().execute(this::readNow));
+    }
+
+    private void end(Ending ending, String message) {
+        Result ended = new Result(app, moves, ending, message, hasScaled);
+        Runnable complete = () -> context.serial().execute(() -> result.complete(ended));
+        // The deletion of a Lease is retried for minutes if its cluster is unreachable.
+        Scheduler.Timer limit = context.scheduler().after(LONGEST_WAIT, complete);
+        locks.release().thenRun(() -> {
+            limit.cancel();
+            complete.run();
+        });
+    }
+
+    private Duration now() {
+        return context.scheduler().elapsed();
     }
 }

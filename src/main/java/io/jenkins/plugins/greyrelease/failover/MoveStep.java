@@ -2,39 +2,60 @@ package io.jenkins.plugins.greyrelease.failover;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import java.util.List;
 
-/** What is next for one app. */
+/** The next step for one app. */
 sealed interface MoveStep {
 
     /**
-     * One guarded write.
+     * One write, guarded by the resourceVersion of {@code seen}.
      *
-     * @param old whether in the cluster that the app leaves
-     * @param seen the write is only valid for this state
-     * @param why for people, such as {@code nh-a: 2 -> 12 pods}; empty: of no interest
+     * @param message a line for the log; empty if the write needs none
      */
-    record Write<T extends HasMetadata>(boolean old, Kind<T> kind, T seen, T wanted, String why) implements MoveStep {}
+    record Write<T extends HasMetadata>(Purpose purpose, String cluster, Kind<T> kind, T seen, T wanted, String message)
+            implements MoveStep {
 
-    /**
-     * Look again later.
-     *
-     * @param pods whether nothing but pods is waited for
-     */
-    record Wait(String why, boolean pods) implements MoveStep {
-        Wait(String why) {
-            this(why, false);
+        /** Equal for writes that do the same to the same object. */
+        List<Object> effect() {
+            return List.of(cluster, kind, wanted.getMetadata().getLabels(), message);
         }
     }
 
-    /** Nothing is left to do, or nothing can be done. */
-    record End(Ending ending, String why) implements MoveStep {}
+    /** Read again later. */
+    record Wait(Cause cause, String message) implements MoveStep {}
 
-    /** How a move ends. */
+    /** Nothing is left to do, or nothing can be done. */
+    record End(Ending ending, String message) implements MoveStep {}
+
+    /** The purpose of a write. */
+    enum Purpose {
+        /** Changes only claims. It needs no lock, because the run that it stops may hold the lock. */
+        CLAIM,
+        /** Starts or keeps pods in the receiver. */
+        RAISE,
+        /** Removes pods from the giver. */
+        LOWER,
+        /** Removes the claims. Only such writes follow. */
+        CLEAN_UP
+    }
+
+    /** The cause of a wait. */
+    enum Cause {
+        RELEASE,
+        /** The receiver does not have the required pods available. */
+        PODS,
+        /** The pods are available. The requests have to be switched, and the hold has to end. */
+        HOLD
+    }
+
+    /** How the move of an app ends. */
     enum Ending {
         DONE,
-        /** It runs where it should; the other cluster has to hear of it when it answers again. */
+        /** The pods run in the receiver. The giver is off, and must be scaled down when it returns. */
         OPEN,
-        /** A later run goes on with it. */
-        SUPERSEDED
+        /** Another run has taken the app over. */
+        SUPERSEDED,
+        /** The move has failed or was stopped. */
+        INCOMPLETE
     }
 }

@@ -1,33 +1,31 @@
 package io.jenkins.plugins.greyrelease.failover;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * What an app looks like in both clusters, read live.
+ * A live read of an app in the clusters of its transfers.
  *
- * @param old in the cluster that it leaves; empty: a person has said that this cluster is off
- * @param fresh in the cluster that it goes to
- * @param hpa what scales it there
- * @param settled whether all its pods have been available for a while in the cluster that the next write relies on
- * @param claimed whether this run has written to the app before
+ * @param sites by cluster; a cluster that is declared off is missing
+ * @param available the available pods in each receiver
  */
-record MoveView(
-        Optional<Deployment> old,
-        Deployment fresh,
-        Optional<HorizontalPodAutoscaler> hpa,
-        boolean settled,
-        boolean claimed) {
+record MoveView(SortedMap<String, AppSite> sites, Map<String, Integer> available) {
 
-    /** Whether the controller has seen the newest number and all those pods are available. */
-    static boolean isUp(Deployment app) {
-        return Workloads.observed(app) && available(app) >= Workloads.replicas(app);
+    Optional<AppSite> giver(Transfer transfer) {
+        return Optional.ofNullable(sites.get(transfer.giver()));
     }
 
-    static int available(Deployment app) {
-        Integer available = app.getStatus() == null ? null : app.getStatus().getAvailableReplicas();
-        return available == null ? 0 : available;
+    /** The same view after a write to a Deployment. */
+    MoveView with(String cluster, Deployment written) {
+        SortedMap<String, AppSite> changed = new TreeMap<>(sites);
+        changed.put(cluster, new AppSite(cluster, written, sites.get(cluster).hpa()));
+        return new MoveView(changed, available);
+    }
+
+    AppSite receiver(Transfer transfer) {
+        return sites.get(transfer.receiver());
     }
 }

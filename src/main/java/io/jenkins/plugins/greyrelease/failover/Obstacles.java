@@ -1,9 +1,12 @@
 package io.jenkins.plugins.greyrelease.failover;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
@@ -18,27 +21,29 @@ final class Obstacles {
 
     private Obstacles() {}
 
-    /** A release counts the app's pods, and would take back what a move does to them. */
-    static Optional<String> underRelease(Deployment app, String cluster) {
-        String release = Workloads.label(app, ReleaseLabels.RELEASE);
+    /** A release counts the app's pods, and would undo a move. */
+    static Optional<String> underRelease(AppSite site) {
+        String release = Workloads.label(site.deployment(), ReleaseLabels.RELEASE);
         return release.isEmpty()
                 ? Optional.empty()
-                : Optional.of("release " + release + " of it is under way in " + cluster + "; let it end, or abort it");
+                : Optional.of("release " + release + " of it is under way in " + site.cluster()
+                        + "; let it end, or abort it");
     }
 
-    /** An autoscaler that would not let the app have so many pods. */
-    static Optional<String> scaled(SiteSnapshot site, Deployment app, int pods) {
+    /** A HorizontalPodAutoscaler that does not allow so many pods. */
+    static Optional<String> aboveMaximum(AppSite site, int pods) {
+        return site.hpa()
+                .filter(hpa -> site.maxReplicas() < pods)
+                .map(hpa -> Kind.HPA.named(hpa.getMetadata().getName()) + " allows " + site.maxReplicas()
+                        + " pods, and it needs " + pods + "; raise its maxReplicas");
+    }
+
+    /** An autoscaler whose minimum a failover cannot raise. */
+    static Optional<String> otherAutoscaler(SiteSnapshot site, Deployment app) {
         Autoscalers found = scalers(site, app);
-        if (found instanceof Autoscalers.Conflict conflict) {
-            return Optional.of(conflict.reason());
-        }
-        if (found instanceof Autoscalers.Hpa hpa) {
-            return hpa.max() >= pods
-                    ? Optional.empty()
-                    : Optional.of(hpa.kind().named(hpa.name()) + " allows " + hpa.max() + " pods, and it needs " + pods
-                            + "; raise its maxReplicas");
-        }
-        return keda(found).map(name -> name + " scales it there and would take the new pods back; pause it");
+        return found instanceof Autoscalers.Conflict conflict
+                ? Optional.of(conflict.reason())
+                : keda(found).map(name -> name + " scales it there and would take the new pods back; pause it");
     }
 
     /** KEDA brings pods back that were scaled to 0; an HPA does not. */
@@ -47,9 +52,12 @@ final class Obstacles {
                 .map(name -> name + " would bring its pods back in " + site.cluster() + "; pause it");
     }
 
-    /** Name of the HPA that scales the app; empty if none does. */
-    static String hpa(SiteSnapshot site, Deployment app) {
-        return scalers(site, app) instanceof Autoscalers.Hpa hpa ? hpa.name() : "";
+    /** The HorizontalPodAutoscaler that scales the app, if it is the only autoscaler. */
+    static Optional<HorizontalPodAutoscaler> hpa(
+            List<HorizontalPodAutoscaler> hpas, List<GenericKubernetesResource> scaledObjects, Deployment app) {
+        return Autoscalers.of(hpas, scaledObjects, List.of(), app) instanceof Autoscalers.Hpa hpa
+                ? Optional.of(hpa.object())
+                : Optional.empty();
     }
 
     private static Autoscalers scalers(SiteSnapshot site, Deployment app) {

@@ -1,44 +1,63 @@
 package io.jenkins.plugins.greyrelease.failover;
 
 import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Move;
+import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Refusal;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
 /** A plan as people read it. */
-public final class PlanText {
+final class PlanText {
     private PlanText() {}
 
-    /**
-     * Every app on a line of its own.
-     *
-     * @param back whether the apps return
-     */
-    public static List<String> table(FailoverPlan plan, boolean back) {
+    /** Every app, and every workload that stays behind, on a line of its own. */
+    static List<String> table(FailoverPlan plan) {
         List<String> lines = new ArrayList<>(plan.remarks());
         lines.add(summary(plan));
         int app = width(plan, move -> move.app().words());
-        int from = width(plan, back ? Move::to : Move::from);
+        int giver = width(plan, Move::giver);
         for (Move move : plan.moves()) {
             lines.add(String.format(
-                    "  %-" + app + "s  %5d pods  %-" + from + "s -> %s",
+                    "  %-" + app + "s  %5d pods  %-" + giver + "s -> %s",
                     move.app().words(),
                     move.pods(),
-                    back ? move.to() : move.from(),
-                    back ? move.from() : move.to()));
+                    move.giver(),
+                    move.receiver()));
         }
-        if (!plan.refused().isEmpty()) {
-            lines.add("cannot go:");
-            plan.refused().forEach(each -> lines.add("  " + each.words()));
-        }
+        section(lines, "cannot go:", plan.refused().stream().map(Refusal::words).toList());
+        section(
+                lines,
+                "already in the destination:",
+                plan.arrived().stream().map(AppKey::words).toList());
+        section(lines, "stays behind:", plan.staying());
         return lines;
     }
 
+    private static void section(List<String> lines, String title, List<String> entries) {
+        if (!entries.isEmpty()) {
+            lines.add(title);
+            entries.forEach(entry -> lines.add("  " + entry));
+        }
+    }
+
+    /** The last line of a run that has done everything in its plan. */
+    static String conclusion(FailoverPlan plan, int apps, boolean isReturn) {
+        int left = plan.refused().size() + plan.staying().size();
+        return CountText.of(apps, "app")
+                + (apps == 1 ? " has " : " have ")
+                + (isReturn ? "returned" : "moved")
+                + (left == 0
+                        ? ""
+                        : "; " + CountText.of(left, "workload") + (left == 1 ? " stays" : " stay")
+                                + " behind, see the plan above");
+    }
+
     /** {@code 199 apps with 1990 pods can go, 1 cannot}. */
-    public static String summary(FailoverPlan plan) {
-        int moves = plan.moves().size();
-        return CountText.of(moves, "app") + " with " + CountText.of(plan.pods(), "pod")
+    static String summary(FailoverPlan plan) {
+        int apps = (int) plan.moves().stream().map(Move::app).distinct().count();
+        return CountText.of(apps, "app") + " with " + CountText.of(plan.pods(), "pod")
                 + " can go"
                 + (plan.refused().isEmpty() ? "" : ", " + plan.refused().size() + " cannot");
     }

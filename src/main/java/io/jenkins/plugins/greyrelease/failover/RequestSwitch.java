@@ -1,10 +1,13 @@
 package io.jenkins.plugins.greyrelease.failover;
 
 import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Move;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -17,38 +20,34 @@ import java.util.concurrent.Executor;
 final class RequestSwitch {
     private final FailoverHooks hooks;
     private final Executor serial;
-    private final List<Move> coming;
+    private final Set<AppKey> coming;
     private final List<Move> up = new ArrayList<>();
     private final boolean partly;
     private Optional<String> answer;
     private CompletableFuture<String> asked;
 
     /** @param partly whether requests follow although an app does not come up */
-    RequestSwitch(FailoverHooks hooks, Executor serial, List<Move> moves, boolean partly) {
+    RequestSwitch(FailoverHooks hooks, Executor serial, Set<AppKey> apps, boolean partly) {
         this.partly = partly;
         this.hooks = hooks;
         this.serial = serial;
-        this.coming = new ArrayList<>(moves);
+        this.coming = new HashSet<>(apps);
         this.answer = hooks.switchesRequests() ? Optional.empty() : Optional.of("");
     }
 
-    /** The pods of the app are up. */
-    void up(Move move) {
-        if (coming.remove(move)) {
-            up.add(move);
+    /** The pods of an app are available in its receivers. */
+    void available(AppKey app, List<Move> moves) {
+        if (coming.remove(app)) {
+            up.addAll(moves);
             begin();
         }
     }
 
-    /**
-     * The move has ended: nobody waits for it.
-     *
-     * @param why the app still runs where it was; empty: it does not
-     */
-    void ended(Move move, Optional<String> why) {
-        if (coming.remove(move)) {
-            if (why.isPresent() && !partly && answer.isEmpty()) {
-                answer = Optional.of(move.app().words() + " has not come up, and 'partly' is not set");
+    /** The move of an app has ended. If its pods never became available, the others no longer wait for them. */
+    void ended(AppKey app) {
+        if (coming.remove(app)) {
+            if (!partly && answer.isEmpty()) {
+                answer = Optional.of(app.words() + " has not come up, and 'partly' is not set");
             }
             begin();
         }

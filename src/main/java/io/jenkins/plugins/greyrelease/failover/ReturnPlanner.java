@@ -1,63 +1,125 @@
 package io.jenkins.plugins.greyrelease.failover;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Move;
-import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Refusal;
+import io.jenkins.plugins.greyrelease.failover.Transfer.Scope;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
-/** Plans which apps return to the clusters that they left, as the labels of their Deployments tell. Pure. */
-public final class ReturnPlanner {
-    private final List<Move> moves = new ArrayList<>();
-    private final List<Refusal> refused = new ArrayList<>();
+/** Plans the return of apps to the clusters that they left, from the moves that are recorded in the clusters. Pure. */
+final class ReturnPlanner {
 
-    private ReturnPlanner() {}
+    private final SiteSurvey survey;
+    private final PlanBuilder plan;
 
-    /** @param seen {@code from} are the clusters that apps have left, read with their capacity */
-    public static FailoverPlan of(SiteSurvey seen) {
-        ReturnPlanner planner = new ReturnPlanner();
-        List<String> remarks = new ArrayList<>();
-        for (String cluster : seen.silent()) {
-            remarks.add(cluster + " does not answer, so nothing can return there");
-        }
-        for (SiteSnapshot old : seen.from()) {
-            SiteRoom room = new SiteRoom(old);
-            seen.to().forEach(fresh -> fresh.apps().forEach((app, here) -> planner.place(room, fresh, app, here)));
-        }
-        planner.moves.sort(Comparator.comparingInt((Move each) -> -each.priority())
-                .thenComparing(Move::app)
-                .thenComparing(Move::from));
-        return new FailoverPlan(planner.moves, planner.refused, remarks);
+    private ReturnPlanner(SiteSurvey survey) {
+        this.survey = survey;
+        this.plan = new PlanBuilder(survey);
     }
 
-    private void place(SiteRoom room, SiteSnapshot fresh, AppKey app, Deployment here) {
-        String cluster = room.site().cluster();
-        Deployment old = room.site().apps().get(app);
-        int guests = MoveLabels.from(here, cluster);
-        boolean left = old != null && Workloads.label(old, MoveLabels.TO).equals(fresh.cluster());
-        if (guests == 0 && !left) {
+    /** @param survey of a return */
+    static FailoverPlan of(SiteSurvey survey) {
+        return new ReturnPlanner(survey).plan();
+    }
+
+    private FailoverPlan plan() {
+        Comparator<AppKey> byPriority = Comparator.comparingInt(app -> -survey.priority(app, ""));
+        for (AppKey app : survey.apps().stream().sorted(byPriority).toList()) {
+            survey.receiverNames().forEach(home -> toHome(app, home));
+        }
+        return plan.build();
+    }
+
+    private void toHome(AppKey app, String home) {
+        List<AppSite> hosts =
+                survey.givers().stream().flatMap(site -> site.app(app).stream()).toList();
+        for (AppSite host : hosts) {
+            SortedSet<String> homes = sharesFor(home, host.recorded());
+            if (!homes.isEmpty()) {
+                add(app, new Transfer(Scope.PLANNED, host.cluster(), home, homes, new TreeMap<>()));
+            }
+        }
+        if (hosts.stream().noneMatch(host -> host.recorded().holds(home))) {
+            survey.receiving(app).stream()
+                    .filter(site -> site.cluster().equals(home))
+                    .forEach(site -> withoutOpenMove(app, site.recorded(), hosts));
+        }
+    }
+
+    /** The home's own share, and those that it passed on, unless they return to their own homes in this run. */
+    private SortedSet<String> sharesFor(String home, Placement host) {
+        SortedSet<String> homes = new TreeSet<>();
+        host.guests().forEach((owner, guest) -> {
+            boolean isPassedOn = guest.via().filter(home::equals).isPresent();
+            if (owner.equals(home) || isPassedOn && !survey.receiverNames().contains(owner)) {
+                homes.add(owner);
+            }
+        });
+        return homes;
+    }
+
+    private void withoutOpenMove(AppKey app, Placement home, List<AppSite> hosts) {
+        if (home.movedTo().isPresent()) {
+            fromLostRecord(app, home, home.movedTo().get(), hosts);
             return;
         }
-        if (old == null) {
-            refused.add(new Refusal(
-                    app, fresh.cluster(), List.of(cluster + " has no deployment " + app.words() + " any more")));
-            return;
-        }
-        int pods = Workloads.number(old, MoveLabels.PODS, guests);
-        int more = Workloads.replicas(old) == 0 ? pods : 0;
-        List<String> lacks = new ArrayList<>(room.against(app, more));
-        Obstacles.underRelease(here, fresh.cluster()).ifPresent(lacks::add);
-        if (lacks.isEmpty()) {
-            lacks.addAll(room.take(app, more));
-        }
-        if (lacks.isEmpty()) {
-            moves.add(new Move(
-                    app, cluster, fresh.cluster(), pods, room.site().priority(old), Obstacles.hpa(fresh, here)));
+        // A return that was killed after its last scaling has left a claim.
+        hosts.stream()
+                .filter(host -> home.baseline() > 0)
+                .filter(host -> home.claims().containsKey(home.cluster())
+                        || host.recorded().claims().containsKey(home.cluster()))
+                .findFirst()
+                .ifPresent(host -> add(app, ownShare(Scope.PLANNED, host.cluster(), home)));
+    }
+
+    private void fromLostRecord(AppKey app, Placement home, String movedTo, List<AppSite> hosts) {
+        Optional<AppSite> host =
+                hosts.stream().filter(site -> site.cluster().equals(movedTo)).findFirst();
+        Optional<String> passedOn = host.flatMap(site -> site.recorded().movedTo());
+        if (survey.unreachableGivers().containsKey(movedTo)) {
+            plan.rejectAsUnreachable(
+                    app,
+                    movedTo,
+                    movedTo + " is unreachable. If it is off, fail over from " + movedTo + " to " + home.cluster());
+        } else if (!survey.giverNames().contains(movedTo)) {
+            plan.leave(
+                    app, movedTo, "it was moved from " + home.cluster() + " to " + movedTo + ", which is not in 'to'");
+        } else if (passedOn.filter(next -> !survey.giverNames().contains(next) && !next.equals(home.cluster()))
+                .isPresent()) {
+            plan.reject(
+                    app,
+                    movedTo,
+                    List.of("it was moved on to " + passedOn.get() + ". Add " + passedOn.get() + " to 'to'"));
         } else {
-            refused.add(new Refusal(app, fresh.cluster(), List.of(cluster + ": " + String.join(", ", lacks))));
+            plan.remark("warning: " + movedTo + " has no record of the pods of " + app.words() + " from "
+                    + home.cluster() + ". They are started there again, and none are stopped");
+            add(app, ownShare(host.isPresent() ? Scope.PLANNED : Scope.GIVER_DELETED, movedTo, home));
+        }
+    }
+
+    private static Transfer ownShare(Scope scope, String giver, Placement home) {
+        return new Transfer(
+                scope,
+                giver,
+                home.cluster(),
+                new TreeSet<>(Set.of(home.cluster())),
+                new TreeMap<>(Map.of(home.cluster(), home.baseline())));
+    }
+
+    private void add(AppKey app, Transfer transfer) {
+        String home = transfer.receiver();
+        if (survey.unreachableReceivers().containsKey(home)) {
+            plan.rejectAsUnreachable(app, transfer.giver(), home + " does not answer, so nothing can return there");
+        } else if (!plan.rejectsLeaving(app, transfer)) {
+            List<String> obstacles = plan.add(app, transfer, survey.priority(app, transfer.giver()));
+            if (!obstacles.isEmpty()) {
+                plan.reject(app, transfer.giver(), List.of(home + ": " + String.join(", ", obstacles)));
+            }
         }
     }
 }

@@ -1,40 +1,67 @@
 package io.jenkins.plugins.greyrelease.failover;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.Patch;
+import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * A note in one cluster how many pods an app has in another one.
+ * Labels in a target that record how many pods an app has in the sources.
  *
- * @param cluster where it is written
+ * @param cluster the target
+ * @param labels those that are missing or outdated
  */
-record SiteNote(String cluster, Deployment seen, Deployment wanted) {
+record SiteNote(String cluster, AppKey app, Map<String, String> labels) {
 
-    /** Those that are missing or wrong. Pure. */
+    /** The notes that have to be written. Pure. */
     static List<SiteNote> of(SiteSurvey survey) {
         List<SiteNote> notes = new ArrayList<>();
-        for (SiteSnapshot to : survey.to()) {
-            to.apps().forEach((app, here) -> {
-                Deployment noted = here;
-                for (SiteSnapshot from : survey.from()) {
-                    Deployment there = from.apps().get(app);
-                    int pods = there == null ? 0 : pods(there);
-                    if (MoveLabels.noted(here, from.cluster()).orElse(-1) != pods) {
-                        noted = MoveLabels.note(noted, from.cluster(), pods);
+        for (SiteSnapshot target : survey.receivers()) {
+            target.apps().forEach((app, deployment) -> {
+                Map<String, String> labels = new TreeMap<>();
+                for (SiteSnapshot source : survey.givers()) {
+                    int pods = source.app(app)
+                            .map(site -> pods(site, target.cluster()))
+                            .orElse(0);
+                    if (MoveLabels.noted(deployment, source.cluster()).orElse(-1) != pods) {
+                        labels.put(MoveLabels.noteKey(source.cluster()), Integer.toString(pods));
                     }
                 }
-                if (noted != here) {
-                    notes.add(new SiteNote(to.cluster(), here, noted));
+                if (!labels.isEmpty()) {
+                    notes.add(new SiteNote(target.cluster(), app, labels));
                 }
             });
         }
         return notes;
     }
 
-    /** Of an app that has moved away, those that it had. */
-    private static int pods(Deployment there) {
-        return Workloads.replicas(there) == 0 ? Workloads.number(there, MoveLabels.PODS, 0) : Workloads.replicas(there);
+    /**
+     * The source's own share counts even while it is moved away, because it may return before the next note. The
+     * target's share does not count, because the target has its own record of it.
+     */
+    private static int pods(AppSite source, String target) {
+        return source.observed()
+                .withoutGuests(Set.of(target))
+                .withMovedTo(Optional.empty())
+                .required();
+    }
+
+    /** The note does not depend on the rest of the Deployment, so the write needs no resourceVersion. */
+    CompletableFuture<Deployment> write(Cluster target) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        labels.forEach(patch.putObject("metadata").putObject("labels")::put);
+        return target.patch(
+                Kind.DEPLOYMENT, app.namespace(), app.app(), Patch.merge(patch.toString()), WriteOptions.FOR_REAL);
     }
 }

@@ -1,81 +1,78 @@
 package io.jenkins.plugins.greyrelease.failover;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.LocalObjectReference;
-import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClass;
 import io.jenkins.plugins.greyrelease.failover.SiteSnapshot.Capacity;
 import io.jenkins.plugins.greyrelease.failover.SiteSnapshot.Scalers;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
-import io.jenkins.plugins.greyrelease.kube.KubeException;
-import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
-import io.jenkins.plugins.greyrelease.kube.Listing;
-import io.jenkins.plugins.greyrelease.kube.PodNeeds;
-import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.preflight.ImageSources;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 
-/** Reads {@link SiteSnapshot}s. Futures fail with the first {@link KubeException}. */
+/** Reads the {@link SiteSnapshot} of one cluster. Futures fail with the first {@link KubeException}. */
 final class SiteReader {
+
     private final Cluster cluster;
-    private final List<String> namespaces;
-    private final Map<Object, CompletableFuture<Optional<String>>> asked = new HashMap<>();
+    private final FailoverScope scope;
+    private final NamespaceLists lists;
 
-    SiteReader(Cluster cluster, List<String> namespaces) {
-        this.cluster = cluster;
-        this.namespaces = List.copyOf(namespaces);
+    SiteReader(FleetMember member, FailoverScope scope) {
+        this.cluster = member.cluster();
+        this.scope = scope;
+        this.lists = new NamespaceLists(cluster, scope.namespaces());
     }
 
-    /**
-     * Reads what apps and cluster look like.
-     *
-     * @param wanted which apps matter
-     * @param room whether pods are to come here
-     */
-    CompletableFuture<SiteSnapshot> read(Predicate<AppKey> wanted, boolean room) {
-        var apps = list(Kind.DEPLOYMENT);
-        var services = list(Kind.SERVICE);
-        var hpas = list(Kind.HPA);
-        var scaledObjects = orNone(list(Kind.SCALED_OBJECT), Reason.NOT_FOUND);
-        var priorities = everywhere(Kind.PRIORITY_CLASS);
-        var capacity = room ? capacity() : CompletableFuture.completedFuture(Capacity.UNKNOWN);
-        return CompletableFuture.allOf(apps, services, hpas, scaledObjects, priorities, capacity)
-                .thenApply(all -> {
-                    TreeMap<AppKey, Deployment> byKey = new TreeMap<>();
-                    apps.join().stream()
-                            .filter(each -> wanted.test(key(each)) && !Workloads.isCanary(each))
-                            .forEach(each -> byKey.put(key(each), each));
-                    return new SiteSnapshot(
-                            cluster.name(),
-                            byKey,
-                            services.join(),
-                            new Scalers(hpas.join(), scaledObjects.join()),
-                            values(priorities.join()),
-                            capacity.join(),
-                            Map.of());
-                });
+    /** Reads a cluster that pods leave, with the workloads that stay behind. */
+    CompletableFuture<SiteSnapshot> giver() {
+        var deployments = lists.of(Kind.DEPLOYMENT);
+        var inventory = deployments.thenCompose(all -> Inventory.read(lists, all, scope));
+        return read(deployments, inventory, CompletableFuture.completedFuture(Capacity.UNKNOWN));
     }
 
-    private static AppKey key(Deployment app) {
-        return new AppKey(app.getMetadata().getNamespace(), app.getMetadata().getName());
+    /** Reads a cluster in which pods may start, with its capacity and with the objects and images that they need. */
+    CompletableFuture<SiteSnapshot> receiver(ImageSources images) {
+        var deployments = lists.of(Kind.DEPLOYMENT);
+        return read(deployments, deployments.thenApply(Inventory::of), capacity())
+                .thenCompose(
+                        site -> new StartCheck(cluster, images).of(site.apps()).thenApply(site::with));
+    }
+
+    private CompletableFuture<SiteSnapshot> read(
+            CompletableFuture<List<Deployment>> deployments,
+            CompletableFuture<Inventory> inventory,
+            CompletableFuture<Capacity> capacity) {
+        var services = lists.of(Kind.SERVICE);
+        var hpas = lists.of(Kind.HPA);
+        var scaledObjects = KubeCalls.orElse(lists.of(Kind.SCALED_OBJECT), List.<GenericKubernetesResource>of());
+        var priorities = lists.everywhere(Kind.PRIORITY_CLASS);
+        return CompletableFuture.allOf(deployments, services, hpas, scaledObjects, priorities, inventory, capacity)
+                .thenApply(all -> new SiteSnapshot(
+                        cluster.name(),
+                        selected(deployments.join()),
+                        services.join(),
+                        new Scalers(hpas.join(), scaledObjects.join()),
+                        values(priorities.join()),
+                        capacity.join(),
+                        inventory.join(),
+                        Map.of()));
+    }
+
+    private SortedMap<AppKey, Deployment> selected(List<Deployment> deployments) {
+        SortedMap<AppKey, Deployment> apps = new TreeMap<>();
+        deployments.stream()
+                .filter(app -> scope.has(AppKey.of(app)) && !Workloads.isCanary(app))
+                .forEach(app -> apps.put(AppKey.of(app), app));
+        return apps;
     }
 
     private static Map<String, Integer> values(List<PriorityClass> classes) {
@@ -91,95 +88,13 @@ final class SiteReader {
     }
 
     private CompletableFuture<Capacity> capacity() {
-        var nodes = everywhere(Kind.NODE);
-        var pods = everywhere(Kind.POD);
-        var quotas = list(Kind.RESOURCE_QUOTA);
-        // their defaults only improve the estimate
-        var ranges = orNone(list(Kind.LIMIT_RANGE), Reason.FORBIDDEN);
+        var nodes = lists.everywhere(Kind.NODE);
+        var pods = lists.everywhere(Kind.POD);
+        var quotas = lists.of(Kind.RESOURCE_QUOTA);
+        // Their defaults only improve the estimate.
+        var ranges = lists.ifPermitted(lists.of(Kind.LIMIT_RANGE));
         return CompletableFuture.allOf(nodes, pods, quotas, ranges)
-                .thenApply(all -> new Capacity(nodes.join(), pods.join(), quotas.join(), ranges.join()));
-    }
-
-    /**
-     * Looks whether pods of these apps could start here.
-     *
-     * @param apps those that may come
-     * @param images asks the registries
-     */
-    CompletableFuture<SiteSnapshot> lookUp(SiteSnapshot site, Collection<AppKey> apps, ImageSources images) {
-        Map<AppKey, CompletableFuture<List<String>>> lacks = new TreeMap<>();
-        for (AppKey app : apps) {
-            Deployment here = site.apps().get(app);
-            if (here != null) {
-                PodTemplateSpec template = here.getSpec().getTemplate();
-                lacks.put(
-                        app,
-                        missing(app.namespace(), template.getSpec())
-                                .thenCombine(images.lacks(template), SiteReader::joined));
-            }
-        }
-        return Futures.all(lacks.values()).thenApply(all -> {
-            Map<AppKey, List<String>> found = new TreeMap<>();
-            lacks.forEach((app, answer) -> found.put(app, answer.join()));
-            return site.lacking(found);
-        });
-    }
-
-    private CompletableFuture<List<String>> missing(String namespace, PodSpec pod) {
-        Set<PodNeeds.Need> needs = new LinkedHashSet<>(PodNeeds.of(pod));
-        for (LocalObjectReference each :
-                Objects.requireNonNullElse(pod.getImagePullSecrets(), List.<LocalObjectReference>of())) {
-            needs.add(new PodNeeds.Need(Kind.SECRET, each.getName(), ""));
-        }
-        pod.getVolumes().stream()
-                .filter(each -> each.getPersistentVolumeClaim() != null)
-                .map(each -> each.getPersistentVolumeClaim().getClaimName())
-                .forEach(claim -> needs.add(new PodNeeds.Need(Kind.PVC, claim, "")));
-        String account = pod.getServiceAccountName();
-        if (account != null && !account.isEmpty() && !account.equals("default")) {
-            needs.add(new PodNeeds.Need(Kind.SERVICE_ACCOUNT, account, ""));
-        }
-        return Futures.all(needs.stream().map(each -> unmet(namespace, each)).toList())
-                .thenApply(answers ->
-                        answers.stream().flatMap(Optional::stream).distinct().toList());
-    }
-
-    /** Each object is asked for once, however many apps name it. */
-    private CompletableFuture<Optional<String>> unmet(String namespace, PodNeeds.Need need) {
-        return asked.computeIfAbsent(List.of(namespace, need), same -> find(namespace, need.kind(), need.name())
-                .thenApply(found ->
-                        Optional.of(need.unmet(found.orElse(null), namespace)).filter(words -> !words.isEmpty())));
-    }
-
-    private <T extends HasMetadata> CompletableFuture<Optional<T>> find(String namespace, Kind<T> kind, String name) {
-        return KubeCalls.find(cluster, kind, namespace, name);
-    }
-
-    private <T extends HasMetadata> CompletableFuture<List<T>> everywhere(Kind<T> kind) {
-        return cluster.list(kind, null, Selector.EVERYTHING).thenApply(Listing::items);
-    }
-
-    private <T extends HasMetadata> CompletableFuture<List<T>> list(Kind<T> kind) {
-        return Futures.all(namespaces.stream()
-                        .map(each ->
-                                cluster.list(kind, each, Selector.EVERYTHING).thenApply(Listing::items))
-                        .toList())
-                .thenApply(all -> all.stream().flatMap(List::stream).toList());
-    }
-
-    private <T> CompletableFuture<List<T>> orNone(CompletableFuture<List<T>> call, Reason reason) {
-        return call.exceptionally(failure -> {
-            KubeException cause = KubeCalls.cause(cluster.name(), "read", failure);
-            if (cause.reason() == reason) {
-                return List.of();
-            }
-            throw cause;
-        });
-    }
-
-    private static List<String> joined(List<String> some, List<String> more) {
-        List<String> all = new ArrayList<>(some);
-        all.addAll(more);
-        return all;
+                .thenApply(all -> new Capacity(
+                        nodes.join(), pods.join(), quotas.join(), ranges.join().orElse(List.of())));
     }
 }

@@ -1,18 +1,20 @@
 package io.jenkins.plugins.greyrelease.failover;
 
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
-/** A cluster that fills up while a plan is made. */
+/** A receiver that fills up while a plan is made. */
 final class SiteRoom {
+
     private final SiteSnapshot site;
     private final NodeSeats seats;
     private final QuotaSeats quotas;
+    private final Map<AppKey, Placement> planned = new HashMap<>();
 
     SiteRoom(SiteSnapshot site) {
         this.site = site;
@@ -24,37 +26,61 @@ final class SiteRoom {
         return site;
     }
 
-    /** To compare clusters by. */
     long freeCpu() {
         return seats.freeCpu();
     }
 
-    /** Everything that is against so many more pods of the app, beside room; the app's Deployment is there. */
-    List<String> against(AppKey app, int more) {
-        Deployment here = site.apps().get(app);
-        List<String> lacks = new ArrayList<>();
-        Obstacles.underRelease(here, site.cluster()).ifPresent(lacks::add);
-        Obstacles.scaled(site, here, Workloads.replicas(here) + more).ifPresent(lacks::add);
-        lacks.addAll(site.lacks().getOrDefault(app, List.of()));
-        return lacks;
+    /** The state of an app after the moves that were planned so far. Its Deployment must exist. */
+    Placement planned(AppKey app) {
+        return planned.containsKey(app) ? planned.get(app) : app(app).observed();
     }
 
-    /** Gives the pods their room; what is missing is said, and nothing taken then. */
-    List<String> take(AppKey app, int more) {
-        if (more == 0) {
-            return List.of();
+    /** Everything other than room that prevents this state. */
+    List<String> obstacles(AppKey app, Placement after) {
+        AppSite target = app(app);
+        List<String> obstacles = new ArrayList<>();
+        Obstacles.underRelease(target).ifPresent(obstacles::add);
+        Obstacles.otherAutoscaler(site, target.deployment()).ifPresent(obstacles::add);
+        Obstacles.aboveMaximum(target, after.required()).ifPresent(obstacles::add);
+        if (target.available() < after.required()) {
+            obstacles.addAll(site.findings(app).obstacles());
         }
+        if (after.required() > 1) {
+            site.findings(app)
+                    .singlePodClaims()
+                    .forEach(claim -> obstacles.add(
+                            claim + " is ReadWriteOncePod, and the app needs " + after.required() + " pods"));
+        }
+        return obstacles;
+    }
+
+    /** Reserves room for this state, or returns what is missing and reserves nothing. */
+    List<String> take(AppKey app, Placement after) {
+        int before = planned.containsKey(app) ? planned.get(app).required() : 0;
+        int more = after.required() - Math.max(app(app).replicas(), before);
+        List<String> shortfalls = more > 0 ? seat(app, more) : List.of();
+        if (shortfalls.isEmpty()) {
+            planned.put(app, after);
+        }
+        return shortfalls;
+    }
+
+    private List<String> seat(AppKey app, int more) {
         String namespace = app.namespace();
         PodTemplateSpec template = quotas.filled(namespace, site.apps().get(app));
-        List<String> lacks = new ArrayList<>(quotas.shortfalls(namespace, template, more));
-        if (lacks.isEmpty()) {
-            int room = seats.seat(namespace, template, more);
-            if (room < more) {
-                lacks.add("its nodes have room for " + room + " of " + CountText.of(more, "pod"));
-            } else {
-                quotas.take(namespace, template, more);
-            }
+        List<String> shortfalls = quotas.shortfalls(namespace, template, more);
+        if (!shortfalls.isEmpty()) {
+            return shortfalls;
         }
-        return lacks;
+        int room = seats.seat(namespace, template, more);
+        if (room < more) {
+            return List.of("its nodes have room for " + room + " of " + CountText.of(more, "pod"));
+        }
+        quotas.take(namespace, template, more);
+        return List.of();
+    }
+
+    private AppSite app(AppKey app) {
+        return site.app(app).orElseThrow();
     }
 }

@@ -8,10 +8,12 @@ import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.jenkins.plugins.greyrelease.failover.StartCheck.Findings;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -20,28 +22,28 @@ import java.util.TreeMap;
  *
  * @param apps the Deployments
  * @param priorities value of each PriorityClass; under the empty name, that of pods that name none
- * @param lacks why pods of an app could not start here: objects that they name and that are not there, images that the
- *     registry does not have
+ * @param findings whether the pods of each app could start here; only for a receiver
  */
-public record SiteSnapshot(
+record SiteSnapshot(
         String cluster,
         SortedMap<AppKey, Deployment> apps,
         List<Service> services,
         Scalers scalers,
         Map<String, Integer> priorities,
         Capacity capacity,
-        Map<AppKey, List<String>> lacks) {
+        Inventory inventory,
+        Map<AppKey, Findings> findings) {
 
-    public SiteSnapshot {
+    SiteSnapshot {
         apps = Collections.unmodifiableSortedMap(new TreeMap<>(apps));
         services = List.copyOf(services);
         priorities = Map.copyOf(priorities);
-        lacks = Map.copyOf(lacks);
+        findings = Map.copyOf(findings);
     }
 
     /** What scales apps by itself. */
-    public record Scalers(List<HorizontalPodAutoscaler> hpas, List<GenericKubernetesResource> scaledObjects) {
-        public Scalers {
+    record Scalers(List<HorizontalPodAutoscaler> hpas, List<GenericKubernetesResource> scaledObjects) {
+        Scalers {
             hpas = List.copyOf(hpas);
             scaledObjects = List.copyOf(scaledObjects);
         }
@@ -52,11 +54,11 @@ public record SiteSnapshot(
      *
      * @param pods of all namespaces
      */
-    public record Capacity(List<Node> nodes, List<Pod> pods, List<ResourceQuota> quotas, List<LimitRange> ranges) {
+    record Capacity(List<Node> nodes, List<Pod> pods, List<ResourceQuota> quotas, List<LimitRange> ranges) {
         /** Of a cluster that pods only leave. */
-        public static final Capacity UNKNOWN = new Capacity(List.of(), List.of(), List.of(), List.of());
+        static final Capacity UNKNOWN = new Capacity(List.of(), List.of(), List.of(), List.of());
 
-        public Capacity {
+        Capacity {
             nodes = List.copyOf(nodes);
             pods = List.copyOf(pods);
             quotas = List.copyOf(quotas);
@@ -70,8 +72,18 @@ public record SiteSnapshot(
         return priorities.getOrDefault(name == null ? "" : name, 0);
     }
 
-    /** The same with what was found out about the apps' templates. */
-    SiteSnapshot lacking(Map<AppKey, List<String>> found) {
-        return new SiteSnapshot(cluster, apps, services, scalers, priorities, capacity, found);
+    /** The app with its autoscaler; empty if the cluster does not have its Deployment. */
+    Optional<AppSite> app(AppKey app) {
+        return Optional.ofNullable(apps.get(app))
+                .map(deployment -> new AppSite(
+                        cluster, deployment, Obstacles.hpa(scalers.hpas(), scalers.scaledObjects(), deployment)));
+    }
+
+    Findings findings(AppKey app) {
+        return findings.getOrDefault(app, Findings.NONE);
+    }
+
+    SiteSnapshot with(Map<AppKey, Findings> found) {
+        return new SiteSnapshot(cluster, apps, services, scalers, priorities, capacity, inventory, found);
     }
 }

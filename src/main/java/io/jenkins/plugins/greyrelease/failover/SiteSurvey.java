@@ -1,146 +1,182 @@
 package io.jenkins.plugins.greyrelease.failover;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.preflight.ImageSources;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the clusters of a failover showed.
+ * The clusters of a failover, as they were read for the plan. In a move, the clusters of {@code from} give pods and
+ * those of {@code to} receive them. In a return it is the other way round.
  *
- * @param from those that apps leave
- * @param silent names of others that they leave, which do not answer
- * @param to those that apps may go to
- * @param unheard why others that they could have gone to were left out
+ * @param givers the reachable clusters that pods leave
+ * @param unreachableGivers the errors of the other ones, by name
+ * @param receivers the reachable clusters in which pods may start
+ * @param unreachableReceivers the errors of the other ones, by name
  */
-public record SiteSurvey(List<SiteSnapshot> from, List<String> silent, List<SiteSnapshot> to, List<String> unheard) {
-    /** How often a cluster is asked before it counts as silent. */
-    private static final int TRIES = 3;
+record SiteSurvey(
+        FailoverScope scope,
+        boolean isReturn,
+        List<SiteSnapshot> givers,
+        SortedMap<String, String> unreachableGivers,
+        List<SiteSnapshot> receivers,
+        SortedMap<String, String> unreachableReceivers) {
 
-    private static final Duration PAUSE = Duration.ofSeconds(3);
+    /** How often a cluster is read before it counts as unreachable. */
+    private static final int ATTEMPTS = 3;
 
-    public SiteSurvey {
-        from = List.copyOf(from);
-        silent = List.copyOf(silent);
-        to = List.copyOf(to);
-        unheard = List.copyOf(unheard);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
+
+    SiteSurvey {
+        givers = List.copyOf(givers);
+        unreachableGivers = Collections.unmodifiableSortedMap(new TreeMap<>(unreachableGivers));
+        receivers = List.copyOf(receivers);
+        unreachableReceivers = Collections.unmodifiableSortedMap(new TreeMap<>(unreachableReceivers));
     }
 
-    /** Why nothing can be planned with this; empty if it can. */
-    public Optional<String> problem(FailoverScope scope) {
-        if (to.isEmpty()) {
-            return Optional.of("no cluster answers that apps could go to: " + String.join("; ", unheard));
-        }
-        List<String> unknown = scope.apps().stream()
-                .filter(each -> Stream.concat(from.stream(), to.stream())
-                        .flatMap(site -> site.apps().keySet().stream())
-                        .noneMatch(app -> FailoverScope.isMeant(app, each)))
+    List<String> giverNames() {
+        return names(isReturn ? scope.to() : scope.from());
+    }
+
+    List<String> receiverNames() {
+        return names(isReturn ? scope.from() : scope.to());
+    }
+
+    private static List<String> names(List<FleetMember> members) {
+        return members.stream().map(FleetMember::name).toList();
+    }
+
+    Optional<SiteSnapshot> giver(String name) {
+        return givers.stream().filter(site -> site.cluster().equals(name)).findFirst();
+    }
+
+    /** The app in the receivers that have its Deployment. */
+    List<AppSite> receiving(AppKey app) {
+        return receivers.stream().flatMap(site -> site.app(app).stream()).toList();
+    }
+
+    /** The selected apps of all reachable clusters. */
+    SortedSet<AppKey> apps() {
+        return sites().flatMap(site -> site.apps().keySet().stream()).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The priority of an app in a giver, or else its highest one in any cluster. */
+    int priority(AppKey app, String giver) {
+        return giver(giver)
+                .filter(site -> site.apps().containsKey(app))
+                .map(Stream::of)
+                .orElseGet(this::sites)
+                .filter(site -> site.apps().containsKey(app))
+                .mapToInt(site -> site.priority(site.apps().get(app)))
+                .max()
+                .orElse(0);
+    }
+
+    /** The errors of all unreachable clusters. */
+    List<String> errors() {
+        return Stream.concat(unreachableGivers.values().stream(), unreachableReceivers.values().stream())
                 .toList();
-        return unknown.isEmpty()
-                ? Optional.empty()
-                : Optional.of("no deployment " + String.join(", ", unknown) + " in "
-                        + String.join(", ", scope.namespaces()) + " of any of these clusters");
     }
 
-    /** @param silence why it does not answer, if it does not */
-    private record Answer(FleetMember member, Optional<SiteSnapshot> site, String silence) {}
+    /** The selected namespaces in which no reachable cluster has a workload. */
+    List<String> unknownNamespaces() {
+        return scope.namespaces().stream()
+                .filter(namespace ->
+                        sites().noneMatch(site -> site.inventory().namespaces().contains(namespace)))
+                .toList();
+    }
 
-    /** The latest run that has moved any of the apps. */
+    /** The named apps that no reachable cluster has. */
+    List<String> unknownApps() {
+        SortedSet<AppKey> known = apps();
+        return scope.apps().stream()
+                .filter(name -> known.stream().noneMatch(app -> FailoverScope.isMeant(app, name)))
+                .toList();
+    }
+
+    /** The highest turn of any run that has claimed one of the apps. */
     Turn lastTurn() {
-        Turn last = Turn.NONE;
-        for (SiteSnapshot site : Stream.concat(from.stream(), to.stream()).toList()) {
-            for (Deployment app : site.apps().values()) {
-                Turn latest = Turn.latest(app);
-                last = latest.compareTo(last) > 0 ? latest : last;
-            }
-        }
-        return last;
+        return sites().flatMap(site -> site.apps().keySet().stream().flatMap(app -> site.app(app).stream()))
+                .flatMap(site -> site.recorded().claims().values().stream())
+                .max(Comparator.naturalOrder())
+                .orElse(Turn.NONE);
     }
+
+    private Stream<SiteSnapshot> sites() {
+        return Stream.concat(givers.stream(), receivers.stream());
+    }
+
+    /** @param error why the cluster is unreachable; empty if it was read */
+    private record Answer(String cluster, Optional<SiteSnapshot> site, String error) {}
 
     /**
-     * Asks all of them.
+     * Reads all clusters.
      *
-     * @param back whether apps are to return to those that they left
-     * @return fails with a {@link KubeException} if one refuses
+     * @return fails with a {@link KubeException} if a cluster rejects a request
      */
-    public static CompletableFuture<SiteSurvey> of(
-            FailoverScope scope, boolean back, Registries registries, Scheduler scheduler) {
+    static CompletableFuture<SiteSurvey> of(
+            FailoverScope scope, boolean isReturn, Registries registries, Scheduler scheduler) {
         ImageSources images = new ImageSources(registries, scheduler);
-        CompletableFuture<List<Answer>> leaving = Futures.all(scope.from().stream()
-                .map(each -> answer(each, () -> reader(each, scope).read(scope::has, back), scheduler, 1))
-                .toList());
-        CompletableFuture<List<Answer>> going = leaving.thenCompose(from -> {
-            Set<AppKey> apps = new TreeSet<>();
-            from.forEach(each -> each.site().ifPresent(site -> site.apps().forEach((key, app) -> {
-                if (Workloads.replicas(app) > 0) {
-                    apps.add(key);
-                }
-            })));
-            boolean all = from.stream().anyMatch(each -> each.site().isEmpty());
-            return Futures.all(scope.to().stream()
-                    .map(each ->
-                            answer(each, () -> lookedUp(reader(each, scope), scope, apps, all, images), scheduler, 1))
-                    .toList());
-        });
-        return leaving.thenCombine(
-                going,
-                (from, to) -> new SiteSurvey(
-                        sites(from),
-                        from.stream()
-                                .filter(each -> each.site().isEmpty())
-                                .map(each -> each.member().name())
-                                .toList(),
-                        sites(to),
-                        to.stream()
-                                .filter(each -> each.site().isEmpty())
-                                .map(Answer::silence)
-                                .toList()));
+        var givers = Futures.all((isReturn ? scope.to() : scope.from())
+                .stream()
+                        .map(member -> answer(member, () -> new SiteReader(member, scope).giver(), scheduler, 1))
+                        .toList());
+        var receivers = Futures.all((isReturn ? scope.from() : scope.to())
+                .stream()
+                        .map(member ->
+                                answer(member, () -> new SiteReader(member, scope).receiver(images), scheduler, 1))
+                        .toList());
+        return givers.thenCombine(
+                receivers,
+                (giving, receiving) -> new SiteSurvey(
+                        scope, isReturn, read(giving), errors(giving), read(receiving), errors(receiving)));
     }
 
-    private static SiteReader reader(FleetMember member, FailoverScope scope) {
-        return new SiteReader(member.cluster(), scope.namespaces());
+    private static List<SiteSnapshot> read(List<Answer> answers) {
+        return answers.stream().flatMap(answer -> answer.site().stream()).toList();
     }
 
-    /** @param all whether any app may come, since nobody can say which ran in a silent cluster */
-    private static CompletableFuture<SiteSnapshot> lookedUp(
-            SiteReader reader, FailoverScope scope, Set<AppKey> apps, boolean all, ImageSources images) {
-        return reader.read(scope::has, true)
-                .thenCompose(site -> reader.lookUp(site, all ? site.apps().keySet() : apps, images));
-    }
-
-    private static List<SiteSnapshot> sites(List<Answer> answers) {
-        return answers.stream().flatMap(each -> each.site().stream()).toList();
+    private static SortedMap<String, String> errors(List<Answer> answers) {
+        SortedMap<String, String> errors = new TreeMap<>();
+        answers.stream()
+                .filter(answer -> answer.site().isEmpty())
+                .forEach(answer -> errors.put(answer.cluster(), answer.error()));
+        return errors;
     }
 
     private static CompletableFuture<Answer> answer(
-            FleetMember member, Supplier<CompletableFuture<SiteSnapshot>> ask, Scheduler scheduler, int attempt) {
-        return ask.get()
-                .thenApply(site -> new Answer(member, Optional.of(site), ""))
+            FleetMember member, Supplier<CompletableFuture<SiteSnapshot>> read, Scheduler scheduler, int attempt) {
+        return read.get()
+                .thenApply(site -> new Answer(member.name(), Optional.of(site), ""))
                 .exceptionallyCompose(failure -> {
                     KubeException cause = KubeCalls.cause(member.name(), "read apps and nodes", failure);
                     if (!cause.passing()) {
                         return CompletableFuture.failedFuture(cause);
                     }
-                    if (attempt == TRIES) {
+                    if (attempt == ATTEMPTS) {
                         return CompletableFuture.completedFuture(
-                                new Answer(member, Optional.empty(), cause.getMessage()));
+                                new Answer(member.name(), Optional.empty(), cause.getMessage()));
                     }
                     CompletableFuture<Answer> again = new CompletableFuture<>();
-                    scheduler.after(PAUSE, () -> Futures.pass(answer(member, ask, scheduler, attempt + 1), again));
+                    scheduler.after(
+                            RETRY_INTERVAL, () -> Futures.pass(answer(member, read, scheduler, attempt + 1), again));
                     return again;
                 });
     }

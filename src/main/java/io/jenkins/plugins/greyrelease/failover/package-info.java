@@ -1,5 +1,6 @@
 /**
- * Apps that move from one cluster to another, because their cluster is down or shall be. Plans and decisions are pure;
- * how far a move is stands in labels of the app's Deployments.
+ * Moves apps from one cluster to another, because their cluster is down or will be. Start with {@link
+ * io.jenkins.plugins.greyrelease.failover.Placement}, the state that labels of each Deployment record. Plans and
+ * decisions are pure.
  */
 package io.jenkins.plugins.greyrelease.failover;

@@ -260,6 +260,19 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("get", Kind.PVC, "to see whether pods can start there"),
                     Right.to("get", Kind.SERVICE_ACCOUNT, "to see whether pods can start there")));
 
+    /** The lock and further checks of failovers, in addition to {@link #CLUSTER_FAILOVER}. Without it, they warn. */
+    public static final Role FAILOVER_CHECKS = new Role(
+            "grey-failover-checks",
+            "failover-checks.yaml",
+            List.of("clusterFailover with its lock and all checks"),
+            true,
+            List.of(
+                    Right.toChange("get create patch delete", Kind.LEASE, "to keep releases out while pods move"),
+                    Right.to("list", Kind.STATEFUL_SET, "to name the workloads that stay behind"),
+                    Right.to("list", Kind.DAEMON_SET, "to name the workloads that stay behind"),
+                    Right.to("list", Kind.CRON_JOB, "to name the workloads that stay behind"),
+                    Right.to("list", Kind.STORAGE_CLASS, "to see whether a claim can bind")));
+
     /** Commands in pods. */
     public static final Role POD_EXEC = new Role(
             "grey-pod-exec",
@@ -345,6 +358,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
             RACK_SPREAD,
             ISOLATE_POD,
             CLUSTER_FAILOVER,
+            FAILOVER_CHECKS,
             POD_EXEC,
             AUTOSCALE,
             EVENTS,

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.step;
 
+import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.image.build.ImageLocation;
@@ -15,6 +16,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +51,9 @@ public interface StepEnvironment {
     default NotificationState newsMemory() {
         return NotificationState.ofThisProcess();
     }
+
+    /** Shows the state of a failover's moves on the page of the run, if the run has a page. */
+    default void moves(List<MoveProgress> moves) {}
 
     /** The clusters. */
     Fleet fleet();

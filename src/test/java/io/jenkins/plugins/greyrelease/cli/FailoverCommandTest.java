@@ -59,14 +59,16 @@ class FailoverCommandTest {
                 .isEqualTo(ExitCodes.OK);
         assertThat(shell.out())
                 .contains("shop/cart: nh-a: 10 -> 20 pods", "shop/cart: gd9-a: 10 -> 0 pods", "1 app has moved")
-                .doesNotContain("shop/web");
+                .contains("Deployment shop/web in")
+                .doesNotContain("shop/web:");
 
         assertThat(failover("--from", "gd9-a", "--to", "nh-a", "--back"))
                 .as(shell.err())
                 .isEqualTo(ExitCodes.OK);
         assertThat(shell.out())
                 .contains("nh-a -> gd9-a", "shop/cart: nh-a: 20 -> 10 pods", "1 app has returned")
-                .doesNotContain("shop/web");
+                .contains("Deployment shop/web in")
+                .doesNotContain("shop/web:");
     }
 
     @Test

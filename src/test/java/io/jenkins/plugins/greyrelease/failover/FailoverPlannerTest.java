@@ -1,11 +1,13 @@
 package io.jenkins.plugins.greyrelease.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClassBuilder;
+import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Move;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -25,7 +27,7 @@ class FailoverPlannerTest {
 
         FailoverPlan plan = sites.plan();
 
-        assertThat(plan.moves()).hasSize(199).allMatch(move -> move.to().equals("nh-a") && move.pods() == 2);
+        assertThat(plan.moves()).hasSize(199).allMatch(move -> move.receiver().equals("nh-a") && move.pods() == 2);
         assertThat(plan.refused()).extracting(FailoverPlan.Refusal::words).containsExactly("""
                 shop/search from gd9-a: nh-a: its nodes have room for 0 of 2 pods""");
         assertThat(PlanText.summary(plan)).isEqualTo("199 apps with 398 pods can go, 1 cannot");
@@ -126,13 +128,8 @@ class FailoverPlannerTest {
         FailoverPlan plan = sites.plan();
 
         assertThat(plan.moves())
-                .containsExactly(new FailoverPlan.Move(
-                        new io.jenkins.plugins.greyrelease.release.overview.AppKey("shop", "cart"),
-                        "gd9-a",
-                        "nh-a",
-                        2,
-                        0,
-                        ""));
+                .extracting(move -> move.app().words(), Move::giver, Move::receiver, Move::pods)
+                .containsExactly(tuple("shop/cart", "gd9-a", "nh-a", 2));
         assertThat(plan.refused())
                 .extracting(FailoverPlan.Refusal::words)
                 .isEqualTo(List.of("shop/cold from gd9-a: it has no pods in nh-a, and nobody has noted how many"

@@ -17,12 +17,13 @@ import org.junit.jupiter.api.Test;
 class FailoverRightsTest {
 
     @Test
-    void theRightsOfTheExampleAreEnoughAndAllOfThemAreNeeded() {
+    void theRightsOfTheExamplesAreEnoughAndAllOfThemAreNeeded() {
         TwoSites sites = new TwoSites(1, 4);
         sites.fleet.clusters().forEach(FailoverRightsTest::needs);
         sites.app("cart", 2, 1, "1", TwoSites::needy).settled();
-        Granted granted = new Granted("cluster-failover.yaml").in(sites.fresh.server(), Rbac.ANY);
-        new Granted("cluster-failover.yaml").in(sites.old.server(), Rbac.ANY);
+        Granted granted =
+                new Granted("cluster-failover.yaml", "failover-checks.yaml").in(sites.fresh.server(), Rbac.ANY);
+        new Granted("cluster-failover.yaml", "failover-checks.yaml").in(sites.old.server(), Rbac.ANY);
 
         FailoverResult away = sites.run(false);
         FailoverResult back = sites.run(true);
@@ -37,6 +38,23 @@ class FailoverRightsTest {
                 .isEqualTo(again.moved())
                 .hasSize(1);
         granted.assertAllOfItIsNeeded();
+    }
+
+    @Test
+    void withoutTheRoleForChecksAFailoverWarnsAndSucceeds() {
+        TwoSites sites = new TwoSites(1, 4);
+        sites.fleet.clusters().forEach(FailoverRightsTest::needs);
+        sites.app("cart", 2, 1, "1", TwoSites::needy).settled();
+        sites.fleet.clusters().forEach(cluster -> new Granted("cluster-failover.yaml").in(cluster.server(), Rbac.ANY));
+
+        assertThat(sites.run(false).outcome()).isEqualTo(Outcome.DONE);
+        assertThat(sites.run(true).outcome()).isEqualTo(Outcome.DONE);
+
+        assertThat(String.join("\n", sites.log))
+                .contains(
+                        "warning: apps in namespace shop of nh-a move without a lock",
+                        "warning: StatefulSets, DaemonSets and CronJobs in gd9-a are listed only if they have pods",
+                        "examples/rbac/failover-checks.yaml");
     }
 
     private static void needs(SimulatedCluster cluster) {

@@ -242,7 +242,7 @@ class FailoverTest {
 
         assertThat(back.outcome()).as(back.reason()).isEqualTo(Outcome.DONE);
         assertThat(sites.end(away).outcome()).isEqualTo(Outcome.ABORTED);
-        assertThat(away.join().reason()).startsWith("a later run goes on with shop/cart from gd9-a");
+        assertThat(away.join().reason()).startsWith("a later run has taken over shop/cart");
         assertThat(sites.replicas(sites.old, "cart")).isEqualTo(4);
         assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(2);
         assertThat(sites.fewest).containsEntry("cart", 6);

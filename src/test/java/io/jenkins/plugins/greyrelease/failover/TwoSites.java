@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBuilder;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -127,20 +128,21 @@ final class TwoSites {
 
     /** @param min null: Kubernetes' own */
     static void autoscaler(SimulatedCluster cluster, String app, Integer min, int max) {
-        put(
-                cluster,
-                Kind.HPA,
-                new HorizontalPodAutoscalerBuilder()
-                        .withNewMetadata()
-                        .withName(app)
-                        .withNamespace(NS)
-                        .endMetadata()
-                        .withNewSpec()
-                        .withMinReplicas(min)
-                        .withMaxReplicas(max)
-                        .withNewScaleTargetRef("apps/v1", "Deployment", app)
-                        .endSpec()
-                        .build());
+        put(cluster, Kind.HPA, autoscaler(app, min, max));
+    }
+
+    static HorizontalPodAutoscaler autoscaler(String app, Integer min, int max) {
+        return new HorizontalPodAutoscalerBuilder()
+                .withNewMetadata()
+                .withName(app)
+                .withNamespace(NS)
+                .endMetadata()
+                .withNewSpec()
+                .withMinReplicas(min)
+                .withMaxReplicas(max)
+                .withNewScaleTargetRef("apps/v1", "Deployment", app)
+                .endSpec()
+                .build();
     }
 
     static <T extends HasMetadata> void put(SimulatedCluster cluster, Kind<T> kind, T object) {

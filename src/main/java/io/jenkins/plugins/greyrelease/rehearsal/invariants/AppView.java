@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
-import io.jenkins.plugins.greyrelease.failover.MoveLabels;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -250,7 +249,7 @@ final class AppView {
         return ReleaseLabels.MANAGER.equals(change.who())
                 && (change.before() == null
                         || change.after() == null
-                        || !MoveLabels.isStep(change.before(), change.after()));
+                        || !FailoverLabels.differ(change.before(), change.after()));
     }
 
     static String label(HasMetadata object, String name) {

@@ -20,6 +20,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -34,6 +35,9 @@ import java.util.function.Consumer;
 public final class LeaseKeeper {
     /** Annotation of a Lease: how to prove that its holder has ended, and which holder that is. */
     private static final String PROCESS = "grey-release/process";
+
+    /** The start of a holder's identity if a failover holds the Lease of an app. */
+    public static final String FAILOVER_HOLDER = "failover-";
 
     static final Duration DURATION = Duration.ofSeconds(30);
     private static final Duration RENEW_EVERY = Duration.ofSeconds(10);
@@ -60,6 +64,7 @@ public final class LeaseKeeper {
     private Duration renewedAt = Duration.ZERO;
     private Scheduler.Timer timer;
     private Duration took = Duration.ZERO;
+    private Optional<Duration> pollInterval = Optional.empty();
     private boolean writing;
     private boolean lost;
     private boolean stopped;
@@ -126,6 +131,17 @@ public final class LeaseKeeper {
         // mostly there is none, and to ask for it first would take as long again
         create();
         return acquired;
+    }
+
+    /** Reads another holder's Lease at this interval, and not only when it may have expired. */
+    public LeaseKeeper polling(Duration interval) {
+        pollInterval = Optional.of(interval);
+        return this;
+    }
+
+    /** Whether another process holds the Lease, and this one has not acquired it yet. */
+    public boolean isWaiting() {
+        return held == null && watched != null && !lost;
     }
 
     /** Whether it was renewed recently enough for a write. */
@@ -226,7 +242,8 @@ public final class LeaseKeeper {
                     .build();
             write(cluster.update(Kind.LEASE, lease, taken, WriteOptions.FOR_REAL));
         } else {
-            timer = scheduler.after(durationOf(lease).plusMillis(500), () -> serial.execute(this::look));
+            timer = scheduler.after(
+                    pollInterval.orElse(durationOf(lease).plusMillis(500)), () -> serial.execute(this::look));
             onChange.run();
         }
     }

@@ -57,6 +57,10 @@ final class LeaseWait {
     void seen(String holder) {
         if (!asks && !over) {
             asks = true;
+            if (holder.startsWith(LeaseKeeper.FAILOVER_HOLDER)) {
+                listener.accept(new RolloutEvent.Wrote(
+                        ReleaseEvent.Kind.WROTE, "waits: " + holder + " holds the lock while it moves the app's pods"));
+            }
             look(holder);
         }
     }

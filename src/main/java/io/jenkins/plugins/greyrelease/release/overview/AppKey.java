@@ -5,7 +5,8 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 /** An app of the fleet. */
 public record AppKey(String namespace, String app) implements Comparable<AppKey> {
 
-    static AppKey of(Deployment deployment) {
+    /** The app with the name of this Deployment. */
+    public static AppKey of(Deployment deployment) {
         return new AppKey(
                 deployment.getMetadata().getNamespace(),
                 deployment.getMetadata().getName());

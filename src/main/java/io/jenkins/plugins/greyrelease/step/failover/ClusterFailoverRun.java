@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.failover.FailoverPlan;
 import io.jenkins.plugins.greyrelease.failover.FailoverResult;
 import io.jenkins.plugins.greyrelease.failover.FailoverResult.Outcome;
 import io.jenkins.plugins.greyrelease.failover.FailoverScope;
+import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
@@ -56,7 +57,7 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
 
     @Override
     public CompletableFuture<String> switchRequests(List<FailoverPlan.Move> moves) {
-        Map<String, String> environment = SwitchEnvironment.of(moves, back);
+        Map<String, String> environment = SwitchEnvironment.of(moves);
         return switched(host.block(environment, "requests to " + environment.get(SwitchEnvironment.TO)));
     }
 
@@ -74,6 +75,11 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
             }
         });
         return answer;
+    }
+
+    @Override
+    public void progress(List<MoveProgress> moves) {
+        host.moves(moves);
     }
 
     @Override
@@ -95,6 +101,7 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
         return switch (outcome) {
             case DONE -> Status.SUCCESS;
             case REFUSED -> Status.REFUSED;
+            case UNREACHABLE -> Status.OPEN;
             case FAILED -> Status.FAILURE;
             case ABORTED -> Status.ABORTED;
             // what follows, such as a change in DNS, is needed now
@@ -102,28 +109,28 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
         };
     }
 
-    private static Map<String, Object> map(FailoverResult result) {
+    private Map<String, Object> map(FailoverResult result) {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("outcome", result.outcome().name().toLowerCase(Locale.ROOT));
         map.put("moved", result.moved());
         map.put("open", result.open());
-        map.put(
-                "planned",
-                result.plan().moves().stream().map(ClusterFailoverRun::map).toList());
+        map.put("planned", result.plan().moves().stream().map(this::map).toList());
         map.put(
                 "refused",
                 result.plan().refused().stream()
                         .map(FailoverPlan.Refusal::words)
                         .toList());
+        map.put("staying", result.plan().staying());
         map.put("reason", result.reason());
         return map;
     }
 
-    private static Map<String, Object> map(FailoverPlan.Move move) {
+    /** {@code from} and {@code to} mean the same clusters as the parameters, also in a return. */
+    private Map<String, Object> map(FailoverPlan.Move move) {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("app", move.app().words());
-        map.put("from", move.from());
-        map.put("to", move.to());
+        map.put("from", back ? move.receiver() : move.giver());
+        map.put("to", back ? move.giver() : move.receiver());
         map.put("pods", move.pods());
         return map;
     }

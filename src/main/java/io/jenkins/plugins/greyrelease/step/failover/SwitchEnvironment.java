@@ -14,12 +14,12 @@ public final class SwitchEnvironment {
 
     private SwitchEnvironment() {}
 
-    /** @param back whether the apps return */
-    public static Map<String, String> of(List<Move> moves, boolean back) {
+    /** The variables for these moves. */
+    public static Map<String, String> of(List<Move> moves) {
         Map<String, String> environment = new LinkedHashMap<>();
         environment.put("GREY_APPS", words(moves, move -> move.app().words()));
-        environment.put("GREY_FROM", words(moves, back ? Move::to : Move::from));
-        environment.put(TO, words(moves, back ? Move::from : Move::to));
+        environment.put("GREY_FROM", words(moves, Move::giver));
+        environment.put(TO, words(moves, Move::receiver));
         return environment;
     }
 

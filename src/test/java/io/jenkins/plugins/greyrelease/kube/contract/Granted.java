@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The rights of a ClusterRole in {@code examples/rbac}, and what is done with them. A simulated cluster that was handed
@@ -39,9 +40,10 @@ public final class Granted {
     private final List<PolicyRule> rules;
     private final SortedSet<String> used = new TreeSet<>();
 
-    /** @param file in {@code examples/rbac} */
-    public Granted(String file) {
-        this.rules = role(file).getRules();
+    /** @param files in {@code examples/rbac}; their roles are granted together */
+    public Granted(String... files) {
+        this.rules =
+                Stream.of(files).flatMap(file -> role(file).getRules().stream()).toList();
     }
 
     /** Two roles that are used together. */

@@ -1,0 +1,154 @@
+package io.jenkins.plugins.greyrelease.failover;
+
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.kube.Role;
+import io.jenkins.plugins.greyrelease.release.cluster.LeaseKeeper;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The Leases of one app in the clusters of its move. Releases take the same Leases, so no release starts while pods
+ * move.
+ *
+ * <p>A release takes its Leases one after the other. To avoid a deadlock with it, or with another failover, Leases are
+ * not kept while another process holds one of the others.
+ *
+ * <p>Threads: everything on the failover's own executor.
+ */
+final class AppLocks {
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    /** The Leases of a killed run expire at nearly the same time, so the first one is kept for a moment. */
+    private static final Duration PARTIAL_HOLD = Duration.ofSeconds(4);
+
+    private final AppKey app;
+    private final SortedMap<String, Cluster> clusters;
+    private final MoveContext context;
+    private final Runnable onAcquired;
+    private final SortedMap<String, LeaseKeeper> keepers = new TreeMap<>();
+    private final List<CompletableFuture<Void>> deletions = new ArrayList<>();
+    private Duration partialSince;
+    private String lastFailure = "";
+
+    /** @param onAcquired is called when the last missing Lease was acquired */
+    AppLocks(AppKey app, SortedMap<String, Cluster> clusters, MoveContext context, Runnable onAcquired) {
+        this.app = app;
+        this.clusters = clusters;
+        this.context = context;
+        this.onAcquired = onAcquired;
+    }
+
+    /** Starts or continues to acquire the Leases, and returns whether all are held. */
+    boolean acquire() {
+        keepers.values().removeIf(keeper -> {
+            if (keeper.lost()) {
+                deletions.add(keeper.giveUp());
+            }
+            return keeper.lost();
+        });
+        if (isBlocked()) {
+            yieldHeld();
+        } else {
+            partialSince = null;
+            clusters.keySet().stream()
+                    .filter(cluster -> !keepers.containsKey(cluster) && !isUnlockable(cluster))
+                    .forEach(this::start);
+        }
+        return isHeld();
+    }
+
+    /** Whether another process holds one of the Leases. */
+    boolean isBlocked() {
+        return keepers.values().stream().anyMatch(LeaseKeeper::isWaiting);
+    }
+
+    /** Why the Leases are not held, for the log. */
+    String obstacle() {
+        return keepers.entrySet().stream()
+                .filter(keeper -> keeper.getValue().isWaiting())
+                .map(keeper -> keeper.getValue().other() + " holds its lock in " + keeper.getKey())
+                .findFirst()
+                .orElse(lastFailure);
+    }
+
+    /** Releases the Leases. The future never fails: a Lease that cannot be deleted expires. */
+    CompletableFuture<Void> release() {
+        keepers.values().forEach(keeper -> deletions.add(keeper.giveUp()));
+        keepers.clear();
+        deletions.removeIf(CompletableFuture::isDone);
+        return CompletableFuture.allOf(deletions.toArray(CompletableFuture<?>[]::new));
+    }
+
+    private boolean isHeld() {
+        return clusters.keySet().stream()
+                .allMatch(cluster -> isUnlockable(cluster)
+                        || keepers.containsKey(cluster) && keepers.get(cluster).fresh());
+    }
+
+    private boolean isUnlockable(String cluster) {
+        return context.unlockable().contains(place(cluster));
+    }
+
+    private String place(String cluster) {
+        return "namespace " + app.namespace() + " of " + cluster;
+    }
+
+    private void yieldHeld() {
+        Duration now = context.scheduler().elapsed();
+        if (keepers.values().stream().noneMatch(LeaseKeeper::fresh)) {
+            partialSince = null;
+        } else if (partialSince == null) {
+            partialSince = now;
+        } else if (now.minus(partialSince).compareTo(PARTIAL_HOLD) >= 0) {
+            keepers.values().stream().filter(LeaseKeeper::fresh).forEach(keeper -> deletions.add(keeper.giveUp()));
+            keepers.values().removeIf(LeaseKeeper::fresh);
+            partialSince = null;
+        }
+    }
+
+    private void start(String cluster) {
+        // Each attempt has its own identity, so that the deletion of an earlier Lease cannot remove this one.
+        String holder = LeaseKeeper.FAILOVER_HOLDER + context.turn().id() + "-"
+                + context.ids().next(5);
+        LeaseKeeper keeper = new LeaseKeeper(
+                        new LeaseKeeper.Place(
+                                clusters.get(cluster), app.namespace(), ReleaseLabels.own(app.app()), holder),
+                        context.scheduler(),
+                        context.ids(),
+                        context.serial())
+                .polling(POLL_INTERVAL);
+        keepers.put(cluster, keeper);
+        keeper.acquire(() -> {}, cause -> failed(cluster, keeper, cause)).thenRun(this::changed);
+    }
+
+    private void failed(String cluster, LeaseKeeper keeper, KubeException cause) {
+        lastFailure = cause.getMessage();
+        if (cause.status() != 403) {
+            return;
+        }
+        deletions.add(keeper.giveUp());
+        keepers.remove(cluster, keeper);
+        if (context.unlockable().add(place(cluster))) {
+            context.log()
+                    .accept("warning: apps in " + place(cluster) + " move without a lock, so a release can start"
+                            + " during a move and delay it. Apply examples/rbac/" + Role.FAILOVER_CHECKS.file() + ". "
+                            + cause.getMessage());
+        }
+        changed();
+    }
+
+    private void changed() {
+        lastFailure = "";
+        if (isHeld()) {
+            context.serial().execute(onAcquired);
+        }
+    }
+}

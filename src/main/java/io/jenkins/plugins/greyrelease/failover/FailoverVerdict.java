@@ -1,0 +1,138 @@
+package io.jenkins.plugins.greyrelease.failover;
+
+import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Move;
+import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Refusal;
+import io.jenkins.plugins.greyrelease.failover.FailoverResult.Outcome;
+import io.jenkins.plugins.greyrelease.failover.MoveRun.Result;
+import io.jenkins.plugins.greyrelease.failover.MoveStep.Ending;
+import io.jenkins.plugins.greyrelease.runtime.CountText;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/** Decides the outcome of a failover, before anything changes and at its end. Pure. */
+final class FailoverVerdict {
+
+    private static final int MAX_LINES = 10;
+
+    private FailoverVerdict() {}
+
+    /** The result if the clusters or the arguments allow no plan. */
+    static Optional<FailoverResult> beforePlan(SiteSurvey survey, boolean partly) {
+        FailoverScope scope = survey.scope();
+        if (survey.receivers().isEmpty()) {
+            return Optional.of(unchanged(
+                    Outcome.UNREACHABLE,
+                    "no cluster answers that apps could " + (survey.isReturn() ? "return" : "go")
+                            + " to, so nothing was changed: "
+                            + String.join("; ", survey.unreachableReceivers().values()),
+                    FailoverPlan.NOTHING));
+        }
+        String clusters = survey.errors().isEmpty() ? "these clusters" : "the reachable clusters";
+        String problem = "";
+        if (!survey.unknownNamespaces().isEmpty() && !partly) {
+            problem = "namespace " + String.join(", ", survey.unknownNamespaces()) + " has no workload in any of "
+                    + clusters + ", so nothing was changed. Correct the name, or leave it out";
+        } else if (!survey.unknownApps().isEmpty()) {
+            problem = "no deployment " + String.join(", ", survey.unknownApps()) + " in "
+                    + String.join(", ", scope.namespaces()) + " of any of " + clusters;
+        }
+        return Optional.of(problem)
+                .filter(message -> !message.isEmpty())
+                .map(message -> unchanged(Outcome.REFUSED, message, FailoverPlan.NOTHING));
+    }
+
+    /** The result if the plan cannot be carried out. */
+    static Optional<FailoverResult> ofPlan(SiteSurvey survey, FailoverPlan plan, boolean partly) {
+        boolean isEmpty = plan.moves().isEmpty() && plan.arrived().isEmpty();
+        if (!plan.refused().isEmpty() && (!partly || isEmpty)) {
+            return Optional.of(unchanged(
+                    plan.needsUnreachableCluster() ? Outcome.UNREACHABLE : Outcome.REFUSED,
+                    CountText.of(plan.refused().size(), "app") + " cannot go, so nothing was changed"
+                            + (plan.moves().isEmpty() ? "" : "; 'partly' moves the others") + ":\n"
+                            + lines(plan.refused().stream().map(Refusal::words).toList()),
+                    plan));
+        }
+        if (!isEmpty) {
+            return Optional.empty();
+        }
+        String receivers = String.join(", ", survey.receiverNames());
+        return Optional.of(unchanged(
+                survey.errors().isEmpty() ? Outcome.REFUSED : Outcome.UNREACHABLE,
+                "none of the selected apps runs in " + receivers + ", and none can "
+                        + (survey.isReturn() ? "return" : "move") + " there, so nothing was changed. Check 'from', 'to'"
+                        + " and 'namespaces'",
+                plan));
+    }
+
+    /**
+     * The result after all moves have ended.
+     *
+     * @param stoppedBy who has stopped the run; empty if it was not stopped
+     */
+    static FailoverResult ofMoves(SiteSurvey survey, FailoverPlan plan, List<Result> ends, Optional<String> stoppedBy) {
+        List<String> moved = apps(ends, Ending.DONE);
+        List<String> open = apps(ends, Ending.OPEN);
+        List<String> incomplete = ends.stream()
+                .filter(end -> end.ending() == Ending.INCOMPLETE)
+                .map(end -> end.app().words() + " from "
+                        + end.moves().stream().map(Move::giver).distinct().collect(Collectors.joining(", ")) + ": "
+                        + end.message())
+                .toList();
+        Optional<Result> superseded =
+                ends.stream().filter(end -> end.ending() == Ending.SUPERSEDED).findFirst();
+        String progress = moved.size() + open.size() + " of " + ends.size() + " apps have moved";
+        BiFunction<Outcome, String, FailoverResult> result =
+                (outcome, reason) -> new FailoverResult(outcome, reason, plan, moved, open);
+        if (superseded.isPresent()) {
+            return result.apply(Outcome.ABORTED, superseded.get().message() + "; " + progress);
+        }
+        if (stoppedBy.isPresent() && !incomplete.isEmpty()) {
+            return result.apply(
+                    Outcome.ABORTED,
+                    "stopped by " + stoppedBy.get() + "; " + progress + ". The others may have pods in both clusters."
+                            + " Run it again to continue");
+        }
+        if (!incomplete.isEmpty()) {
+            return result.apply(
+                    Outcome.FAILED,
+                    progress + ". These may have pods in both clusters. Fix the cause and run it again:\n"
+                            + lines(incomplete));
+        }
+        if (!open.isEmpty()) {
+            return result.apply(
+                    Outcome.OPEN,
+                    (plan.refused().isEmpty() ? "all apps" : "the apps that could go")
+                            + " run in their new clusters. As soon as the old one answers, run the same again: it"
+                            + " takes the pods off there");
+        }
+        boolean isUnverified = !survey.unreachableGivers().isEmpty()
+                || plan.needsUnreachableCluster()
+                || survey.isReturn() && !survey.unreachableReceivers().isEmpty();
+        return isUnverified ? result.apply(Outcome.OPEN, unreachable(survey)) : result.apply(Outcome.DONE, "");
+    }
+
+    /** The reason for an open outcome after everything possible was done. */
+    static String unreachable(SiteSurvey survey) {
+        return "not all clusters are reachable. Run it again when they are: " + String.join("; ", survey.errors());
+    }
+
+    static FailoverResult unchanged(Outcome outcome, String reason, FailoverPlan plan) {
+        return new FailoverResult(outcome, reason, plan, List.of(), List.of());
+    }
+
+    private static List<String> apps(List<Result> ends, Ending ending) {
+        return ends.stream()
+                .filter(end -> end.ending() == ending)
+                .map(end -> end.app().words())
+                .toList();
+    }
+
+    private static String lines(List<String> all) {
+        return all.size() <= MAX_LINES
+                ? String.join("\n", all)
+                : String.join("\n", all.subList(0, MAX_LINES)) + "\nand " + (all.size() - MAX_LINES)
+                        + " more, see the log";
+    }
+}

@@ -1,0 +1,23 @@
+package io.jenkins.plugins.greyrelease.failover;
+
+import io.jenkins.plugins.greyrelease.runtime.Ids;
+import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * The state that the moves of one failover run share.
+ *
+ * @param serial the executor on which all of it is used
+ * @param unlockable the namespaces in which the run may not write Leases; moves add to it
+ */
+record MoveContext(
+        FailoverTerms terms,
+        Turn turn,
+        Scheduler scheduler,
+        Ids ids,
+        Executor serial,
+        RequestSwitch requests,
+        Consumer<String> log,
+        Set<String> unlockable) {}

@@ -1,0 +1,80 @@
+package io.jenkins.plugins.greyrelease.failover;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
+import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/** Reads the {@link MoveView} of one app. Futures fail with the first {@link KubeException}. */
+final class MoveReader {
+
+    private final AppKey app;
+    private final SortedMap<String, Cluster> clusters;
+    private final Set<String> receivers;
+    private final Map<String, String> autoscalers;
+
+    /** @param autoscalers the names of the app's HorizontalPodAutoscalers when the plan was made, by cluster */
+    MoveReader(
+            AppKey app, SortedMap<String, Cluster> clusters, Set<String> receivers, Map<String, String> autoscalers) {
+        this.app = app;
+        this.clusters = clusters;
+        this.receivers = receivers;
+        this.autoscalers = autoscalers;
+    }
+
+    CompletableFuture<MoveView> read() {
+        SortedMap<String, AppSite> sites = new ConcurrentSkipListMap<>();
+        Map<String, Integer> available = new ConcurrentHashMap<>();
+        return Futures.all(clusters.entrySet().stream()
+                        .map(cluster -> site(cluster.getKey(), cluster.getValue())
+                                .thenCompose(site -> {
+                                    sites.put(site.cluster(), site);
+                                    return available(site, cluster.getValue());
+                                })
+                                .thenAccept(pods -> available.put(cluster.getKey(), pods)))
+                        .toList())
+                .thenApply(all -> new MoveView(sites, available));
+    }
+
+    private CompletableFuture<AppSite> site(String name, Cluster cluster) {
+        // An autoscaler that hpaPolicy creates after the plan has the name of the app.
+        String hpa = autoscalers.getOrDefault(name, app.app());
+        return cluster.get(Kind.DEPLOYMENT, app.namespace(), app.app())
+                .thenCombine(
+                        KubeCalls.find(cluster, Kind.HPA, app.namespace(), hpa),
+                        (deployment, found) -> new AppSite(
+                                name, deployment, Obstacles.hpa(found.stream().toList(), List.of(), deployment)));
+    }
+
+    /** The status of a Deployment lags behind its pods, so the pods must confirm it before anything relies on it. */
+    private CompletableFuture<Integer> available(AppSite site, Cluster cluster) {
+        if (!receivers.contains(site.cluster())
+                || site.available() < site.recorded().required()) {
+            return CompletableFuture.completedFuture(site.available());
+        }
+        return cluster.list(
+                        Kind.POD, app.namespace(), site.deployment().getSpec().getSelector())
+                .thenApply(pods -> (int) Math.min(
+                        site.available(),
+                        pods.items().stream().filter(this::serves).count()));
+    }
+
+    private boolean serves(Pod pod) {
+        return PodState.active(pod)
+                && PodState.ready(pod)
+                && Workloads.controller(pod.getMetadata())
+                        .filter(owner -> owner.getName().startsWith(app.app() + "-"))
+                        .isPresent();
+    }
+}

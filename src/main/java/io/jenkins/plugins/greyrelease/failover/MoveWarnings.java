@@ -1,0 +1,52 @@
+package io.jenkins.plugins.greyrelease.failover;
+
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
+import io.jenkins.plugins.greyrelease.release.preflight.ManagingTool;
+import io.jenkins.plugins.greyrelease.runtime.CountText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds risks of a move that do not prevent it. Pure. */
+final class MoveWarnings {
+
+    private MoveWarnings() {}
+
+    /**
+     * @param source empty if the giver cannot be read
+     * @param after the receiver's state after the move
+     */
+    static List<String> of(AppKey app, Transfer transfer, Optional<AppSite> source, AppSite target, Placement after) {
+        int pods = transfer.pods(source);
+        List<String> warnings = new ArrayList<>();
+        source.flatMap(giver -> otherVersion(app, giver, target)).ifPresent(warnings::add);
+        if (after.required() < pods) {
+            warnings.add("warning: " + app.words() + " will have " + CountText.of(after.required(), "pod") + " in "
+                    + target.cluster() + " in place of " + pods + ". Scale it there first if it needs more");
+        }
+        source.filter(giver ->
+                        giver.recorded().ownPods() == 0 && transfer.given(giver).ownPods() > 0)
+                .ifPresent(giver -> warnings.add("warning: " + app.words() + " keeps "
+                        + CountText.of(transfer.given(giver).ownPods(), "pod") + " in " + giver.cluster()
+                        + ", which had none before the failover. They were added by another client"));
+        Stream.concat(source.stream(), Stream.of(target)).forEach(site -> ManagingTool.of(site.deployment())
+                .filter(ManagingTool::reconciles)
+                .ifPresent(tool -> warnings.add("warning: " + tool.title() + " manages apps in " + site.cluster()
+                        + " and may reset their replicas. Suspend it, or let it ignore spec.replicas")));
+        return warnings;
+    }
+
+    private static Optional<String> otherVersion(AppKey app, AppSite source, AppSite target) {
+        PodTemplateSpec running = source.deployment().getSpec().getTemplate();
+        PodTemplateSpec starting = target.deployment().getSpec().getTemplate();
+        return PodImages.same(running, starting)
+                ? Optional.empty()
+                : Optional.of("warning: " + app.words() + " runs another version in " + target.cluster() + " ("
+                        + String.join(", ", PodImages.of(starting)) + ") than in " + source.cluster() + " ("
+                        + String.join(", ", PodImages.of(running)) + "). If that is not intended, release it in "
+                        + target.cluster() + " first");
+    }
+}

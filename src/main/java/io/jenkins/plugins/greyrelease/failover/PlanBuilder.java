@@ -1,0 +1,145 @@
+package io.jenkins.plugins.greyrelease.failover;
+
+import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Move;
+import io.jenkins.plugins.greyrelease.failover.FailoverPlan.Refusal;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Collects a plan. Moves and returns both go through {@link #add}, so both directions have the same checks. */
+final class PlanBuilder {
+
+    private final SiteSurvey survey;
+    private final Map<String, SiteRoom> rooms = new LinkedHashMap<>();
+    private final List<Move> moves = new ArrayList<>();
+    private final List<Refusal> refused = new ArrayList<>();
+    private final List<String> staying = new ArrayList<>();
+    private final Set<AppKey> misplaced = new TreeSet<>();
+    private final Set<String> remarks = new LinkedHashSet<>();
+
+    PlanBuilder(SiteSurvey survey) {
+        this.survey = survey;
+        survey.receivers().forEach(site -> rooms.put(site.cluster(), new SiteRoom(site)));
+    }
+
+    /** The CPU that is free in a receiver after the moves that were added so far. */
+    long freeCpu(String receiver) {
+        return rooms.get(receiver).freeCpu();
+    }
+
+    /** Adds a move and reserves its room, or returns the reasons why the receiver cannot take it. */
+    List<String> add(AppKey app, Transfer transfer, int priority) {
+        SiteRoom room = rooms.get(transfer.receiver());
+        Optional<AppSite> found = room.site().app(app);
+        if (found.isEmpty()) {
+            return List.of("has no deployment " + app.words() + "; apply its manifest there, 0 pods will do");
+        }
+        AppSite target = found.get();
+        Optional<SiteSnapshot> giver = survey.giver(transfer.giver());
+        Optional<AppSite> source = giver.flatMap(site -> site.app(app));
+        Placement after = transfer.received(source, target, room.planned(app), "");
+        List<String> obstacles = new ArrayList<>(room.obstacles(app, after));
+        source.ifPresent(runs -> obstacles.addAll(
+                Obstacles.services(giver.orElseThrow(), runs.deployment(), room.site(), target.deployment())));
+        if (obstacles.isEmpty()) {
+            obstacles.addAll(room.take(app, after));
+        }
+        if (obstacles.isEmpty()) {
+            List<AppSite> sites =
+                    Stream.concat(source.stream(), Stream.of(target)).toList();
+            Transfer all = withEarlier(app, transfer);
+            moves.add(new Move(app, all, all.pods(source), priority, autoscalers(sites)));
+            remarks.addAll(MoveWarnings.of(app, transfer, source, target, after));
+            remarks.addAll(room.site().findings(app).warnings());
+        }
+        return obstacles;
+    }
+
+    /** Shares that were planned separately, and take the same route, are one move. Removes the earlier move. */
+    private Transfer withEarlier(AppKey app, Transfer transfer) {
+        Optional<Move> earlier = moves.stream()
+                .filter(move -> move.app().equals(app)
+                        && move.giver().equals(transfer.giver())
+                        && move.receiver().equals(transfer.receiver()))
+                .findFirst();
+        earlier.ifPresent(moves::remove);
+        return earlier.map(move -> move.transfer().and(transfer)).orElse(transfer);
+    }
+
+    private static Map<String, String> autoscalers(List<AppSite> sites) {
+        Map<String, String> names = new TreeMap<>();
+        sites.forEach(site -> site.hpa()
+                .ifPresent(hpa -> names.put(site.cluster(), hpa.getMetadata().getName())));
+        return names;
+    }
+
+    /** Rejects the app if its pods cannot leave the giver, and returns whether it did. */
+    boolean rejectsLeaving(AppKey app, Transfer transfer) {
+        Optional<String> obstacle = survey.giver(transfer.giver())
+                .flatMap(site -> site.app(app).flatMap(source -> Obstacles.underRelease(source)
+                        .or(() -> transfer.given(source).required() == 0
+                                ? Obstacles.comesBack(site, source.deployment())
+                                : Optional.empty())));
+        obstacle.ifPresent(reason -> reject(app, transfer.giver(), List.of(reason)));
+        return obstacle.isPresent();
+    }
+
+    void reject(AppKey app, String giver, List<String> reasons) {
+        refused.add(new Refusal(app, giver, reasons, false));
+    }
+
+    void rejectAsUnreachable(AppKey app, String giver, String reason) {
+        refused.add(new Refusal(app, giver, List.of(reason), true));
+    }
+
+    /** Lists an app that does not end up in the destination. If the user has named the app, that is an error. */
+    void leave(AppKey app, String giver, String reason) {
+        misplaced.add(app);
+        if (survey.scope().names(app)) {
+            reject(app, giver, List.of(reason));
+        } else {
+            staying.add(app.words() + ": " + reason);
+        }
+    }
+
+    void remark(String remark) {
+        remarks.add(remark);
+    }
+
+    FailoverPlan build() {
+        Set<AppKey> idle = new TreeSet<>(survey.apps());
+        moves.forEach(move -> idle.remove(move.app()));
+        refused.forEach(refusal -> idle.remove(refusal.app()));
+        idle.removeAll(misplaced);
+        List<AppKey> arrived = idle.stream().filter(this::runsInReceiver).toList();
+        String givers = String.join(", ", survey.giverNames());
+        idle.stream()
+                .filter(app -> !runsInReceiver(app))
+                .forEach(app -> leave(
+                        app,
+                        givers,
+                        "it has no pods in " + String.join(", ", survey.receiverNames()) + ", and " + givers
+                                + " has none to " + (survey.isReturn() ? "return" : "move")));
+        survey.givers().forEach(site -> staying.addAll(site.inventory().staying()));
+        survey.givers().forEach(site -> remarks.addAll(site.inventory().warnings()));
+        moves.sort(Comparator.comparingInt((Move move) -> -move.priority())
+                .thenComparing(Move::app)
+                .thenComparing(Move::giver));
+        return new FailoverPlan(moves, refused, arrived, staying, List.copyOf(remarks));
+    }
+
+    private boolean runsInReceiver(AppKey app) {
+        return survey.receivers().stream()
+                .flatMap(site -> site.app(app).stream())
+                .anyMatch(site -> site.desired() > 0);
+    }
+}

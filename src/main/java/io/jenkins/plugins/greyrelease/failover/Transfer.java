@@ -1,0 +1,145 @@
+package io.jenkins.plugins.greyrelease.failover;
+
+import io.jenkins.plugins.greyrelease.failover.Placement.Guest;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Shares of an app that go from one cluster to another. A move and a return differ only in the shares that they
+ * select. Pure.
+ *
+ * @param giver the cluster that the pods leave
+ * @param receiver the cluster in which they start
+ * @param homes the shares that were planned
+ * @param assumed the sizes of planned shares that cannot be counted in the giver, because it is off or no longer has
+ *     them
+ */
+public record Transfer(
+        Scope scope, String giver, String receiver, SortedSet<String> homes, SortedMap<String, Integer> assumed) {
+
+    public Transfer {
+        homes = Collections.unmodifiableSortedSet(new TreeSet<>(homes));
+        assumed = Collections.unmodifiableSortedMap(new TreeMap<>(assumed));
+    }
+
+    /** Which shares go. */
+    public enum Scope {
+        /** A move: all that run in the giver, also those that arrive there after the plan. */
+        EVERYTHING,
+        /** A return: only the planned ones. */
+        PLANNED,
+        /** A move from a cluster that is declared off: the giver is neither read nor written. */
+        GIVER_OFF,
+        /** A return from a cluster that no longer has the Deployment. */
+        GIVER_DELETED
+    }
+
+    /** The shares of this transfer and of another one on the same route. */
+    Transfer and(Transfer other) {
+        SortedSet<String> allHomes = new TreeSet<>(homes);
+        allHomes.addAll(other.homes);
+        SortedMap<String, Integer> allAssumed = new TreeMap<>(assumed);
+        allAssumed.putAll(other.assumed);
+        return new Transfer(scope, giver, receiver, allHomes, allAssumed);
+    }
+
+    /** The clusters that are read and written. */
+    List<String> clusters() {
+        return scope == Scope.EVERYTHING || scope == Scope.PLANNED ? List.of(giver, receiver) : List.of(receiver);
+    }
+
+    /** The shares that the giver still has to give up, with their sizes. */
+    SortedMap<String, Integer> leaving(Optional<AppSite> source) {
+        SortedMap<String, Integer> shares = new TreeMap<>();
+        if (scope == Scope.EVERYTHING) {
+            shares.putAll(source.orElseThrow().runningShares());
+        } else if (scope == Scope.PLANNED) {
+            source.orElseThrow().observed().guests().forEach((home, guest) -> shares.put(home, guest.pods()));
+            shares.keySet().retainAll(homes);
+        }
+        return shares;
+    }
+
+    /** The shares that the receiver must have, with their sizes. */
+    SortedMap<String, Integer> arriving(Optional<AppSite> source) {
+        SortedMap<String, Integer> shares = new TreeMap<>(assumed);
+        shares.putAll(leaving(source));
+        return shares;
+    }
+
+    /** The sum of the arriving shares. */
+    int pods(Optional<AppSite> source) {
+        return arriving(source).values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    /**
+     * The receiver's state with the arriving shares. Applying it to its own result changes nothing.
+     *
+     * @param before the recorded or observed state of {@code target}
+     * @param id the id of moves that are not recorded yet
+     */
+    Placement received(Optional<AppSite> source, AppSite target, Placement before, String id) {
+        SortedMap<String, Integer> shares = arriving(source);
+        Placement after = before;
+        for (Map.Entry<String, Integer> share : shares.entrySet()) {
+            if (!share.getKey().equals(receiver)) {
+                after = withGuest(after, share.getKey(), share.getValue(), id);
+            }
+        }
+        if (shares.containsKey(receiver)) {
+            after = withOwnShare(after, shares, target);
+        }
+        return scope == Scope.EVERYTHING ? withoutDoubleCount(source.orElseThrow(), before, after) : after;
+    }
+
+    private Placement withGuest(Placement state, String home, int pods, String id) {
+        Guest known = state.guests().get(home);
+        if (known != null) {
+            return state.withGuest(home, known.withPods(Math.max(known.pods(), pods)));
+        }
+        boolean isPassedOn = scope != Scope.PLANNED && !home.equals(giver);
+        return state.withGuest(home, new Guest(id, pods, isPassedOn ? Optional.of(giver) : Optional.empty()));
+    }
+
+    private Placement withOwnShare(Placement state, Map<String, Integer> shares, AppSite target) {
+        // A note, and a move of format 2, count the guests that the cluster had at the time as its own pods.
+        int pods = shares.get(receiver) - state.withoutGuests(shares.keySet()).guestPods();
+        int baseline = state.baseline();
+        if (baseline == 0) {
+            // The cluster may have been rebuilt while it was off, and then has lost its baseline.
+            baseline = Math.max(0, pods);
+        } else if (target.hpa().isPresent()) {
+            // The load may have grown, and it arrives before the autoscaler can react.
+            baseline = Math.max(baseline, Math.min(pods, target.maxReplicas() - state.guestPods()));
+        }
+        return state.withBaseline(baseline).withMovedTo(Optional.empty());
+    }
+
+    /** A note counts a cluster's guests as its own pods. Once the guests are known, they are not counted twice. */
+    private Placement withoutDoubleCount(AppSite source, Placement before, Placement after) {
+        Guest noted = before.guests().get(giver);
+        int added = after.guests().entrySet().stream()
+                .filter(guest -> !before.holds(guest.getKey()))
+                .mapToInt(guest -> guest.getValue().pods())
+                .sum();
+        if (noted == null || added == 0) {
+            return after;
+        }
+        int pods = Math.max(source.observed().baseline(), noted.pods() - added);
+        return pods == 0 ? after.withoutGuests(Set.of(giver)) : after.withGuest(giver, noted.withPods(pods));
+    }
+
+    /** The giver's state without the leaving shares. */
+    Placement given(AppSite source) {
+        Set<String> leaving = leaving(Optional.of(source)).keySet();
+        Placement after = source.observed().withoutGuests(leaving);
+        return leaving.contains(giver) ? after.withMovedTo(Optional.of(receiver)) : after;
+    }
+}
