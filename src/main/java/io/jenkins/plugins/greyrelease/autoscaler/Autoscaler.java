@@ -87,7 +87,7 @@ final class Autoscaler {
                         .map(CompletableFuture::completedFuture)
                         .orElseGet(() -> reader.measure(objects).thenApply(readings -> Scaling.decide(
                                         objects.replicas(),
-                                        app.rules(),
+                                        objects.withGuests(cluster.name(), app.rules()),
                                         readings,
                                         new ScalingHistory(Optional.empty(), Optional.empty()),
                                         around.scheduler().elapsed())
@@ -147,7 +147,7 @@ final class Autoscaler {
     private ScalingDecision decide(ScaledAppSnapshot objects, List<MetricReading> readings) {
         return Scaling.decide(
                 objects.replicas(),
-                app.rules(),
+                objects.withGuests(cluster.name(), app.rules()),
                 readings,
                 past,
                 around.scheduler().elapsed());

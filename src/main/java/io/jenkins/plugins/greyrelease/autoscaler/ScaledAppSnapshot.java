@@ -4,8 +4,12 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.jenkins.plugins.greyrelease.failover.GuestMinimum;
+import io.jenkins.plugins.greyrelease.failover.MoveLabels;
+import io.jenkins.plugins.greyrelease.failover.Placement;
 import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
 import io.jenkins.plugins.greyrelease.hpa.HpaContext;
+import io.jenkins.plugins.greyrelease.hpa.ScalingRules;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +30,18 @@ record ScaledAppSnapshot(
 
     int replicas() {
         return Objects.requireNonNullElse(deployment.getSpec().getReplicas(), 1);
+    }
+
+    /** The rules with room for the pods that a failover has moved here, whose load may not have arrived yet. */
+    ScalingRules withGuests(String cluster, ScalingRules rules) {
+        Placement placement = MoveLabels.read(cluster, deployment, true);
+        return new ScalingRules(
+                GuestMinimum.needed(rules.min(), placement),
+                GuestMinimum.needed(rules.max(), placement),
+                rules.upCooldown(),
+                rules.downCooldown(),
+                rules.tolerance(),
+                rules.panic());
     }
 
     /** Why nothing may be changed now; empty if it may. */

@@ -71,6 +71,18 @@ class AutoscalerTest {
         return cluster.server().get(Kind.DEPLOYMENT, "shop", "cart");
     }
 
+    @Test
+    void podsThatAFailoverHasMovedHereAreKept() {
+        cluster.server().patch(SimulatedCluster.OWNER, Kind.DEPLOYMENT, "shop", "cart", Patch.merge("""
+                {"metadata": {"labels": {"failover.grey-release/pods": "4", "from.grey-release/nh-a": "6"}}}"""));
+        load(10);
+
+        started();
+        time.advance(Duration.ofHours(1));
+
+        assertThat(replicas()).as("its own minimum of 2, and 6 guests").isEqualTo(8);
+    }
+
     private void label(String json) {
         cluster.server()
                 .patch(

@@ -2,12 +2,16 @@ package io.jenkins.plugins.greyrelease.step.hpa;
 
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HPAScalingRules;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.jenkins.plugins.greyrelease.failover.GuestMinimum;
+import io.jenkins.plugins.greyrelease.failover.MoveLabels;
+import io.jenkins.plugins.greyrelease.failover.Placement;
 import io.jenkins.plugins.greyrelease.hpa.HpaContext;
 import io.jenkins.plugins.greyrelease.hpa.HpaPolicy;
 import io.jenkins.plugins.greyrelease.hpa.SpecDiff;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,15 +44,34 @@ record HpaWrite(
      */
     static CompletableFuture<HpaWrite> of(Cluster cluster, HpaPolicy policy, HpaContext seen) {
         Optional<HorizontalPodAutoscaler> present = seen.present();
-        HorizontalPodAutoscaler wanted = policy.wanted(present);
+        Placement placement = MoveLabels.read(cluster.name(), seen.deployment(), present.isPresent());
+        int minimum = GuestMinimum.needed(policy.rules().min(), placement);
+        if (placement.guestPods() > 0 && placement.required() > policy.rules().max()) {
+            return CompletableFuture.failedFuture(new RefusedException("max: "
+                    + policy.rules().max()
+                    + " is less than the " + placement.required() + " pods that " + policy.app() + " needs while it"
+                    + " runs for " + String.join(", ", placement.guests().keySet())
+                    + " after a failover. Raise max, or return the app first"));
+        }
+        HorizontalPodAutoscaler wanted =
+                GuestMinimum.derived(policy.wanted(present), policy.rules().min(), placement);
         return write(cluster, present, wanted, WriteOptions.DRY_RUN).thenApply(admitted -> {
             List<String> remarks = new ArrayList<>(seen.remarks(policy));
+            if (minimum != policy.rules().min()) {
+                remarks.add("because of a failover, the minimum is "
+                        + wanted.getSpec().getMinReplicas() + ". It will be "
+                        + policy.rules().min() + " after the app has returned");
+            }
             if (!tolerates(admitted)) {
                 remarks.add("this cluster leaves the tolerance out (the API has it since 1.33, behind the gate"
                         + " HPAConfigurableTolerance): its own tolerance holds, 10% if nobody changed it");
             }
-            return new HpaWrite(
-                    present, wanted, seen.running(), SpecDiff.lines(present.orElse(null), admitted), remarks);
+            List<String> changes = new ArrayList<>(SpecDiff.lines(present.orElse(null), admitted));
+            present.map(GuestMinimum::own)
+                    .filter(own -> changes.isEmpty() && own != policy.rules().min())
+                    .ifPresent(own -> changes.add("minReplicas after the failover: " + own + " -> "
+                            + policy.rules().min()));
+            return new HpaWrite(present, wanted, seen.running(), changes, remarks);
         });
     }
 
