@@ -33,10 +33,13 @@ import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.RegistryTroubles;
 import io.jenkins.plugins.greyrelease.step.RunNotifier;
 import io.jenkins.plugins.greyrelease.step.RunRef;
+import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
+import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs;
 import io.jenkins.plugins.greyrelease.step.approval.VoteRequest;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import io.jenkins.plugins.greyrelease.step.pod.PodExecSpec;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -87,6 +90,13 @@ final class PipelineHost extends StepHost {
         } else {
             entry.event(event);
         }
+    }
+
+    @Override
+    protected CompletableFuture<StepOutcome> start(TaskRunner work) {
+        return work.task() instanceof ClusterFailoverArgs args && args.usesBlock()
+                ? WatchedFailover.start(stage, args, work)
+                : work.start();
     }
 
     @Override

@@ -100,6 +100,13 @@ public final class Rehearsal {
                 ? Optional.empty()
                 : Optional.of(new ServiceGaps(setup.fleet().clusters(), moved, time));
         invariants = new Invariants(time, options.replay());
+        if (!moved.isEmpty()) {
+            invariants.watchFailovers(
+                    setup.fleet().clusters().stream()
+                            .map(SimulatedCluster::server)
+                            .toList(),
+                    moved);
+        }
         Ids ids = new SeededIds(random);
         registries = new SimulatedRegistries(
                 options.fleet().map(FleetSpec::registries).orElse(List.of()),

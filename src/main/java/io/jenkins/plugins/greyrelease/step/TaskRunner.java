@@ -46,6 +46,11 @@ public final class TaskRunner {
         this.rules = rules;
     }
 
+    /** The task that this runner carries out. */
+    public StepTask task() {
+        return task;
+    }
+
     /** Carries out the task on the host's threads. The future never fails: refusals and defects are outcomes too. */
     public CompletableFuture<StepOutcome> start() {
         host.scheduler().execute(this::choose);

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -33,6 +34,7 @@ public final class Invariants {
     private final Map<SimulatedApi, Map<String, TrafficView>> traffic = new IdentityHashMap<>();
 
     private final List<WritesInvariant> writes = new ArrayList<>();
+    private FailoverInvariants failovers;
 
     /**
      * @param replay the command that shows this run again, seed and all; stands in {@link #throwIfAny}'s message
@@ -65,6 +67,16 @@ public final class Invariants {
         }
         known.add(view);
         traffic.get(server).computeIfAbsent(app.namespace(), namespace -> new TrafficView(server, namespace, time));
+    }
+
+    /** Watches from now on how failovers move the apps of these namespaces between the clusters. Call it once. */
+    public void watchFailovers(List<ApiServer> clusters, Set<String> namespaces) {
+        failovers = new FailoverInvariants(clusters, namespaces, violations);
+    }
+
+    /** The invariants of failovers; empty before {@link #watchFailovers}. */
+    public Optional<FailoverInvariants> failovers() {
+        return Optional.ofNullable(failovers);
     }
 
     private void watchTraffic(ApiServer server) {

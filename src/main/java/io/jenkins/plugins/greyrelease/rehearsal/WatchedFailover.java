@@ -1,0 +1,56 @@
+package io.jenkins.plugins.greyrelease.rehearsal;
+
+import io.jenkins.plugins.greyrelease.failover.FailoverScope;
+import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
+import io.jenkins.plugins.greyrelease.rehearsal.invariants.FailoverInvariants;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
+import io.jenkins.plugins.greyrelease.step.StepOutcome;
+import io.jenkins.plugins.greyrelease.step.TaskRunner;
+import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** Runs a {@code clusterFailover} step so that the invariants can compare its result with the clusters. */
+final class WatchedFailover {
+
+    private WatchedFailover() {}
+
+    static CompletableFuture<StepOutcome> start(RehearsalContext context, ClusterFailoverArgs args, TaskRunner work) {
+        Optional<FailoverInvariants.Command> command = context.invariants()
+                .failovers()
+                .flatMap(invariants -> scope(context.fleet(), args)
+                        .map(scope -> invariants.start(
+                                names(scope.from()),
+                                names(scope.to()),
+                                scope::has,
+                                args.terms().back())));
+        return work.start()
+                .whenComplete((outcome, bug) -> command.ifPresent(started -> {
+                    if (bug == null && outcome.status() == StepOutcome.Status.SUCCESS) {
+                        started.succeeded(Stream.of("refused", "staying")
+                                .flatMap(key -> ((List<?>) outcome.result().get(key)).stream())
+                                .map(String::valueOf)
+                                .toList());
+                    } else {
+                        started.ended();
+                    }
+                }));
+    }
+
+    /** Returns empty for arguments that the step itself is going to reject. */
+    private static Optional<FailoverScope> scope(Fleet fleet, ClusterFailoverArgs args) {
+        try {
+            return Optional.of(args.scope(fleet));
+        } catch (RefusedException | BadArgumentsException rejected) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<String> names(List<FleetMember> members) {
+        return members.stream().map(FleetMember::name).toList();
+    }
+}

@@ -1,0 +1,35 @@
+package io.jenkins.plugins.greyrelease.failover;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Random sequences of moves, returns, notes, releases, {@code hpaPolicy}, manual scaling, GitOps resets, outages and
+ * kills over three clusters. The invariants are checked at every write. At the end, returns must close all moves.
+ */
+class RandomFailoversTest {
+
+    private static final long FIRST_SEED = Long.getLong("grey.firstFailoverSeed", 0);
+    private static final long SEEDS = Long.getLong("grey.failoverSeeds", 200);
+
+    @Test
+    void invariantsHoldAndAllMovesCanBeReturned() {
+        List<Long> failed = new ArrayList<>();
+        AssertionError first = null;
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            try {
+                new RandomFailovers(seed).run();
+            } catch (AssertionError violation) {
+                failed.add(seed);
+                first = first == null ? violation : first;
+            }
+        }
+        if (first != null) {
+            throw new AssertionError(
+                    failed.size() + " of " + SEEDS + " seeds failed: " + failed + ". To repeat the first one, add"
+                            + " -Dgrey.failoverSeeds=1 -Dgrey.firstFailoverSeed=" + failed.get(0),
+                    first);
+        }
+    }
+}
