@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.cli;
 
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.cli.live.FailoverStatus;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
 import io.jenkins.plugins.greyrelease.cli.live.StatusText;
@@ -9,7 +11,10 @@ import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.OneApp;
 import io.jenkins.plugins.greyrelease.cli.option.PlainOutput;
 import io.jenkins.plugins.greyrelease.cli.option.ResumeHint;
+import io.jenkins.plugins.greyrelease.failover.OpenMove;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
+import io.jenkins.plugins.greyrelease.release.overview.AppReading;
+import io.jenkins.plugins.greyrelease.release.overview.Asked;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterProgress;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterReading;
 import io.jenkins.plugins.greyrelease.release.overview.FleetWatch;
@@ -19,10 +24,12 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,8 +44,8 @@ import picocli.CommandLine.Spec;
         name = "status",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows what is under way and what it waits for, as the clusters themselves say. Exit code 0: nothing is; 3:"
-                    + " something is, or a cluster cannot be reached.",
+            "Shows releases and failovers in progress, and apps that are failed over. Exit code 0: nothing is in"
+                    + " progress; 3: something is, or a cluster cannot be reached.",
             "",
             "  grey status                          all apps that are being released",
             "  grey status --watch                  the same, until Ctrl-C",
@@ -48,6 +55,11 @@ final class StatusCommand implements Callable<Integer> {
 
     /** Between two drawings. */
     private static final Duration EVERY = Duration.ofMillis(500);
+
+    private static final Duration FAILOVER_INTERVAL = Duration.ofSeconds(3);
+
+    /** The Deployments that failovers have labelled, by cluster. With {@code --app}, they are not listed. */
+    private volatile Asked<List<Deployment>> labelled = new Asked<>(Map.of(), Map.of());
 
     @Spec
     private CommandSpec spec;
@@ -69,7 +81,10 @@ final class StatusCommand implements Callable<Integer> {
         Optional<AppKey> only = app.key();
         try (LiveSession session = LiveSession.open(clusters, spec.commandLine().getErr());
                 FleetWatch fleet = new FleetWatch(session.fleet(), only, session.scheduler())) {
-            List<ClusterReading> first = LiveSession.await(fleet.once());
+            CompletableFuture<Void> listed =
+                    only.isEmpty() ? listFailovers(session) : CompletableFuture.completedFuture(null);
+            List<ClusterReading> first =
+                    LiveSession.await(fleet.once().thenCombine(listed, (readings, done) -> readings));
             if (only.isPresent() && first.stream().allMatch(each -> each.apps().isEmpty())) {
                 return unknown(only.get(), fleet, first);
             }
@@ -80,17 +95,47 @@ final class StatusCommand implements Callable<Integer> {
             PrintWriter out = spec.commandLine().getOut();
             out.print(text(first, session.scheduler().now(), Consoles.size().columns()));
             out.flush();
-            return code(first);
+            return failovers(first).isUnfinished() || !labelled.errors().isEmpty() ? ExitCodes.OPEN : code(first);
         } catch (InterruptedException e) {
             // Ctrl-C is the normal end of --watch. Without it, 0 would claim that no release is in progress.
             return watch ? ExitCodes.OK : ExitCodes.ABORTED;
         }
     }
 
+    /** With {@code --watch}, lists them again and again. */
+    private CompletableFuture<Void> listFailovers(LiveSession session) {
+        return OpenMove.list(session.fleet()).thenAccept(found -> {
+            labelled = found;
+            if (watch) {
+                session.scheduler().after(FAILOVER_INTERVAL, () -> listFailovers(session));
+            }
+        });
+    }
+
+    private FailoverStatus failovers(List<ClusterReading> clusters) {
+        if (app.key().isEmpty()) {
+            return new FailoverStatus(labelled.answers(), clusters);
+        }
+        return new FailoverStatus(
+                clusters.stream().collect(Collectors.toMap(ClusterReading::cluster, reading -> reading.apps().stream()
+                        .map(AppReading::stable)
+                        .toList())),
+                clusters);
+    }
+
+    private List<String> failoverLines(List<ClusterReading> clusters) {
+        List<String> lines = new ArrayList<>(failovers(clusters).lines(ResumeHint.fleet(spec)));
+        Map<String, String> errors = labelled.errors();
+        clusters.stream()
+                .filter(reading -> reading.silence().isEmpty() && errors.containsKey(reading.cluster()))
+                .forEach(reading -> lines.add("failovers could not be listed: " + errors.get(reading.cluster())));
+        return lines;
+    }
+
     private String text(List<ClusterReading> clusters, Instant now, int width) {
         return json
-                ? OverviewJson.of(clusters, now) + "\n"
-                : StatusText.of(clusters, now, resume(clusters, now), width);
+                ? failovers(clusters).addTo(OverviewJson.of(clusters, now)) + "\n"
+                : StatusText.of(clusters, failoverLines(clusters), now, resume(clusters, now), width);
     }
 
     /** How to go on. A person looks after each batch: the check that it had is not known here. */
@@ -156,9 +201,15 @@ final class StatusCommand implements Callable<Integer> {
             if (redraws) {
                 Consoles.Size size = Consoles.size();
                 PlainOutput.steer(out, "\u001b[H\u001b[2J");
-                out.print(StatusText.fitting(clusters, now, resume(clusters, now), size.rows() - 1, size.columns()));
+                out.print(StatusText.fitting(
+                        clusters,
+                        failoverLines(clusters),
+                        now,
+                        resume(clusters, now),
+                        size.rows() - 1,
+                        size.columns()));
             } else {
-                String said = StatusText.withoutTimes(clusters, now);
+                String said = StatusText.withoutTimes(clusters, failoverLines(clusters), now);
                 if (said.equals(last)) {
                     return;
                 }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Releases under way for a terminal: some lines for each, that fit its width. */
 public final class StatusText {
@@ -34,6 +35,8 @@ public final class StatusText {
     private static final int NAMED = 4;
 
     private static final String COMMAND = "  to go on: ";
+    static final String RETURN_COMMAND = "  to return: ";
+    static final String FINISH_COMMAND = "  to finish: ";
 
     private static final DateTimeFormatter CLOCK =
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
@@ -53,11 +56,16 @@ public final class StatusText {
      * What stands on the terminal.
      *
      * @param resume the command that goes on with a release that nobody drives
+     * @param failovers the lines of {@link FailoverStatus}
      * @param width columns of the terminal
      */
     public static String of(
-            List<ClusterReading> clusters, Instant now, Function<ReleaseOverview, String> resume, int width) {
-        return wrapped(new StatusText(now, resume, true).all(clusters), width);
+            List<ClusterReading> clusters,
+            List<String> failovers,
+            Instant now,
+            Function<ReleaseOverview, String> resume,
+            int width) {
+        return wrapped(new StatusText(now, resume, true).all(clusters, failovers), width);
     }
 
     /**
@@ -67,12 +75,17 @@ public final class StatusText {
      * @param rows of the terminal
      */
     public static String fitting(
-            List<ClusterReading> clusters, Instant now, Function<ReleaseOverview, String> resume, int rows, int width) {
-        String whole = of(clusters, now, resume, width);
+            List<ClusterReading> clusters,
+            List<String> failovers,
+            Instant now,
+            Function<ReleaseOverview, String> resume,
+            int rows,
+            int width) {
+        String whole = of(clusters, failovers, now, resume, width);
         if (whole.lines().mapToInt(line -> rows(line, width)).sum() <= rows) {
             return whole;
         }
-        List<String> lines = wrapped(new StatusText(now, resume, true).brief(clusters), width)
+        List<String> lines = wrapped(new StatusText(now, resume, true).brief(clusters, failovers), width)
                 .lines()
                 .toList();
         if (lines.size() <= rows) {
@@ -91,7 +104,7 @@ public final class StatusText {
     private static String wrapped(List<String> lines, int width) {
         StringBuilder text = new StringBuilder();
         for (String line : lines) {
-            if (line.startsWith(COMMAND)) {
+            if (Stream.of(COMMAND, RETURN_COMMAND, FINISH_COMMAND).anyMatch(line::startsWith)) {
                 // as one line: somebody copies it into a shell
                 text.append(line).append('\n');
                 continue;
@@ -103,11 +116,11 @@ public final class StatusText {
     }
 
     /** The same without times: another text means that something has happened. */
-    public static String withoutTimes(List<ClusterReading> clusters, Instant now) {
-        return String.join("\n", new StatusText(now, release -> "", false).all(clusters));
+    public static String withoutTimes(List<ClusterReading> clusters, List<String> failovers, Instant now) {
+        return String.join("\n", new StatusText(now, release -> "", false).all(clusters, failovers));
     }
 
-    private List<String> brief(List<ClusterReading> clusters) {
+    private List<String> brief(List<ClusterReading> clusters, List<String> failovers) {
         clusters.forEach(cluster -> cluster.silence().ifPresent(silence -> lines.add(silent(cluster, silence))));
         ReleaseOverview.of(clusters, now).stream()
                 .sorted(Comparator.comparing(release -> release.waiting().reason()))
@@ -117,10 +130,11 @@ public final class StatusText {
                             + done + "/" + release.clusters().size() + " clusters");
                     lines.add("  " + timed(release.waiting()));
                 });
+        lines.addAll(failovers);
         return lines;
     }
 
-    private List<String> all(List<ClusterReading> clusters) {
+    private List<String> all(List<ClusterReading> clusters, List<String> failovers) {
         ReleaseOverview.of(clusters, now).forEach(this::release);
         List<List<String>> idle = new ArrayList<>();
         for (ClusterReading cluster : clusters) {
@@ -129,6 +143,7 @@ public final class StatusText {
                     .forEach(app -> idle.add(idle(cluster.cluster(), app)));
         }
         table(idle, "");
+        lines.addAll(failovers);
         clusters.forEach(cluster -> cluster.silence().ifPresent(silence -> lines.add(silent(cluster, silence))));
         lines.addAll(LeftOut.of(clusters));
         return lines.isEmpty() ? List.of("nothing is under way") : lines;

@@ -11,6 +11,9 @@ public final class ResumeHint {
     /** Options that say which clusters. */
     static final List<String> WHERE = List.of("--fleet", "--context", "--kubeconfig", "--credentials", "--clusters");
 
+    private static final List<String> FLEET =
+            WHERE.stream().filter(option -> !option.equals("--clusters")).toList();
+
     private static final List<String> KEPT = Stream.concat(WHERE.stream(), Stream.of("--check", "--ask", "--yes"))
             .toList();
 
@@ -40,9 +43,7 @@ public final class ResumeHint {
      * @param clusters that tell it from other releases of the app; none if there is no other
      */
     public static String resumeAlone(CommandSpec spec, String app, List<String> clusters) {
-        List<String> where =
-                WHERE.stream().filter(each -> !each.equals("--clusters")).toList();
-        return String.join(" ", words(spec, "resume", app, where))
+        return String.join(" ", words(spec, "resume", app, FLEET))
                 + (clusters.isEmpty() ? "" : " --clusters " + quoted(String.join(",", clusters))) + " --ask";
     }
 
@@ -53,6 +54,17 @@ public final class ResumeHint {
 
     private static List<String> words(CommandSpec spec, String command, String app, List<String> kept) {
         List<String> words = new ArrayList<>(List.of("grey", command, "--app", app));
+        words.addAll(given(spec, kept));
+        return words;
+    }
+
+    /** The options of this command that select the fleet, for a command that names its own clusters. */
+    public static List<String> fleet(CommandSpec spec) {
+        return given(spec, FLEET);
+    }
+
+    private static List<String> given(CommandSpec spec, List<String> kept) {
+        List<String> words = new ArrayList<>();
         for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
             if (kept.contains(option.longestName())) {
                 words.add(option.longestName());

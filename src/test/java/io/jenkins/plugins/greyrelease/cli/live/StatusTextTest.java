@@ -41,7 +41,7 @@ class StatusTextTest {
     @ParameterizedTest
     @ValueSource(ints = {60, 100, 200})
     void fitsTheTerminal(int width) {
-        String text = StatusText.of(clusters, rig.time.now(), release -> "grey resume", width);
+        String text = StatusText.of(clusters, List.of(), rig.time.now(), release -> "grey resume", width);
         assertThat(text.lines()).allMatch(line -> TextTables.width(line) <= width);
         assertThat(text)
                 .contains("shop/cart  cart:v1 -> cart:v2\n  since ")
@@ -64,7 +64,7 @@ class StatusTextTest {
     }
 
     private String fitting(int rows) {
-        return StatusText.fitting(clusters, rig.time.now(), release -> "grey resume", rows, 100);
+        return StatusText.fitting(clusters, List.of(), rig.time.now(), release -> "grey resume", rows, 100);
     }
 
     /** A command that is broken in two does something else when it is copied into a shell. */
@@ -72,14 +72,15 @@ class StatusTextTest {
     void aCommandStaysOneLine() {
         rig.time.advance(Duration.ofMinutes(1));
         String command = "grey resume --app shop/cart --clusters gd9-a,gd9-b --ask";
-        assertThat(StatusText.of(clusters, rig.time.now(), release -> command, 40))
+        assertThat(StatusText.of(clusters, List.of(), rig.time.now(), release -> command, 40))
                 .contains("\n  to go on: " + command + "\n");
     }
 
     @Test
     void timeAloneIsNoNews() {
-        assertThat(StatusText.withoutTimes(clusters, rig.time.now()))
-                .isEqualTo(StatusText.withoutTimes(clusters, rig.time.now().plusSeconds(5)));
+        assertThat(StatusText.withoutTimes(clusters, List.of(), rig.time.now()))
+                .isEqualTo(StatusText.withoutTimes(
+                        clusters, List.of(), rig.time.now().plusSeconds(5)));
     }
 
     @Test
