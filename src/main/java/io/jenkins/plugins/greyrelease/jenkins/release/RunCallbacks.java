@@ -1,10 +1,12 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +59,9 @@ public interface RunCallbacks {
         return CompletableFuture.failedFuture(
                 new IllegalStateException("who attends a release makes no layers, not of " + order));
     }
+
+    /** See {@link io.jenkins.plugins.greyrelease.step.StepEnvironment#moves}. */
+    default void moves(List<MoveProgress> moves) {}
 
     /** See {@link io.jenkins.plugins.greyrelease.step.StepEnvironment#agent}. */
     default Optional<String> agent() {

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
@@ -19,6 +20,7 @@ import io.jenkins.plugins.greyrelease.step.RunNotifier;
 import io.jenkins.plugins.greyrelease.step.RunRef;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -131,6 +133,11 @@ final class TaskEnvironment implements StepEnvironment {
     @Override
     public CompletableFuture<Void> writeFile(String path, String text) {
         return callbacks.writeFile(path, text);
+    }
+
+    @Override
+    public void moves(List<MoveProgress> moves) {
+        callbacks.moves(moves);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 import hudson.AbortException;
 import hudson.model.Computer;
 import hudson.model.Run;
+import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
 import io.jenkins.plugins.greyrelease.jenkins.config.JobDefaults;
@@ -158,6 +159,11 @@ final class ErrandExecution extends StepExecution {
         @Override
         public CompletableFuture<Layers> layers(LayerOrder order) {
             return surroundings().layers(order);
+        }
+
+        @Override
+        public void moves(List<MoveProgress> moves) {
+            surroundings().show(moves);
         }
 
         @Override

@@ -10,8 +10,10 @@ import hudson.model.Computer;
 import hudson.model.Result;
 import hudson.model.Run;
 import hudson.model.TaskListener;
+import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
+import io.jenkins.plugins.greyrelease.jenkins.failover.FailoversAction;
 import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceFiles;
 import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceLayers;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
@@ -19,6 +21,7 @@ import io.jenkins.plugins.greyrelease.runtime.Printable;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -211,6 +214,20 @@ record PipelineStepContext(StepContext context, String step) {
             case FAILURE -> context.onFailure(thrown(message, false, fromBlock, stopped));
             case ABORTED -> context.onFailure(thrown(message, true, fromBlock, stopped));
             case REFUSED, OPEN -> context.onFailure(new AbortException(message));
+        }
+    }
+
+    /** Shows the moves of a failover on the page of the run. */
+    void show(List<MoveProgress> moves) {
+        try {
+            Run<?, ?> run = context.get(Run.class);
+            FailoversAction.show(run, context.get(FlowNode.class).getId(), moves);
+            // After a restart, the step reports the moves in progress again. Only their end has to be on disk.
+            if (moves.stream().noneMatch(move -> move.state() == MoveProgress.State.MOVING)) {
+                run.save();
+            }
+        } catch (IOException | InterruptedException e) {
+            LOGGER.log(Level.WARNING, "Could not store the moves of a failover with its run", e);
         }
     }
 

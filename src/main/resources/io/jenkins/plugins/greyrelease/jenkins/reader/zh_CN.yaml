@@ -755,3 +755,17 @@
 'pause {0} for the hand-over': '为交接暂停 {0}'
 'un-pause {0} and take the labels of release {1} off: ended on the new version': '恢复 {0} 并去掉发布 {1} 的标签：已在新版本上结束'
 'take the labels of release {0} off {1}: ended on the old version': '去掉 {1} 上发布 {0} 的标签：已在旧版本上结束'
+
+# The moves of a failover on the page of a run
+'Failover': '故障转移'
+'Source': '源集群'
+'Target': '目标集群'
+'State': '状态'
+'pods are moving': 'Pod 正在迁移'
+'failed over': '已转移'
+'returned': '已迁回'
+'already in the destination': '已在目标集群'
+'failed over; the source is off and is not scaled down yet': '已转移；源集群已关闭，尚未缩容'
+'not finished; both clusters may have pods': '未完成；两个集群都可能有 Pod'
+'cannot move': '无法迁移'
+'This is the state at the end of the run. The command grey status shows the current state.': '这是本次运行结束时的状态。命令 grey status 可显示当前状态。'

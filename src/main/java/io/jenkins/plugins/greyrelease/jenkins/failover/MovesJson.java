@@ -1,0 +1,46 @@
+package io.jenkins.plugins.greyrelease.jenkins.failover;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.jenkins.plugins.greyrelease.failover.MoveProgress;
+import io.jenkins.plugins.greyrelease.failover.MoveProgress.State;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The format in which a run stores the moves of a failover. */
+final class MovesJson {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private MovesJson() {}
+
+    static String write(List<MoveProgress> moves) {
+        ArrayNode array = JSON.createArrayNode();
+        moves.forEach(move -> array.addObject()
+                .put("app", move.app())
+                .put("from", move.from())
+                .put("to", move.to())
+                .put("pods", move.pods())
+                .put("state", move.state().name())
+                .put("message", move.message()));
+        return array.toString();
+    }
+
+    static List<MoveProgress> read(String json) {
+        List<MoveProgress> moves = new ArrayList<>();
+        try {
+            JSON.readTree(json)
+                    .forEach(move -> moves.add(new MoveProgress(
+                            move.path("app").asText(),
+                            move.path("from").asText(),
+                            move.path("to").asText(),
+                            move.path("pods").asInt(),
+                            State.valueOf(move.path("state").asText()),
+                            move.path("message").asText())));
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("the moves that are stored with the run are not valid JSON", e);
+        }
+        return moves;
+    }
+}
