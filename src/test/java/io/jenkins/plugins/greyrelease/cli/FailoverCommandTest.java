@@ -67,7 +67,7 @@ class FailoverCommandTest {
                 .isEqualTo(ExitCodes.OK);
         assertThat(shell.out())
                 .contains("nh-a -> gd9-a", "shop/cart: nh-a: 20 -> 10 pods", "1 app has returned")
-                .contains("Deployment shop/web in")
+                .contains("already in the destination:")
                 .doesNotContain("shop/web:");
     }
 
