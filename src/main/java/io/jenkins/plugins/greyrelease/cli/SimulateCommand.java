@@ -114,7 +114,10 @@ final class SimulateCommand implements Callable<Integer> {
             // whatever looks at the clusters counts ages by the clock of this machine
             VirtualTime time = new VirtualTime(live.now().minus(AGE));
             StandaloneClusters simulation = new StandaloneClusters(clusters, loaded(), apps, time, seed);
-            time.runUntil(() -> time.elapsed().compareTo(AGE) >= 0, AGE);
+            time.advance(AGE.minus(time.elapsed()));
+            // Also make up for the real time that the setup took.
+            Duration behind = Duration.between(time.now(), live.now());
+            time.advance(behind.isNegative() ? Duration.ZERO : behind);
             simulation.remarks().forEach(err::println);
             simulation.start(faults, newImages, err::println);
             try (ServedFleet served = serve(simulation, time, live, new ServedFleet.Options(port, secret, pace))) {

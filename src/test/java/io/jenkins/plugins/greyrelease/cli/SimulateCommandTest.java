@@ -2,11 +2,14 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.kube.client.ClusterLogin;
 import io.jenkins.plugins.greyrelease.kube.client.KubernetesFleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetReader;
@@ -16,6 +19,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +62,18 @@ class SimulateCommandTest {
                 assertThat(deployments).isNotEmpty().allSatisfy(each -> assertThat(
                                 each.getStatus().getReadyReplicas())
                         .isPositive());
+                ConfigMap map = new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withName("now")
+                        .withNamespace("shop")
+                        .endMetadata()
+                        .build();
+                Instant before = scheduler.now();
+                ConfigMap created = cluster.create(Kind.CONFIG_MAP, map, WriteOptions.FOR_REAL)
+                        .get(LastResort.MINUTES, TimeUnit.MINUTES);
+                assertThat(Instant.parse(created.getMetadata().getCreationTimestamp()))
+                        .as("the simulated clock is this machine's")
+                        .isBetween(before.minusSeconds(60), scheduler.now().plusSeconds(60));
             }
         }
         command.interrupt();
