@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.yaml;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Reads YAML and JSON, whatever they are about. A text that begins with a brace is JSON, several objects in a row
@@ -13,6 +14,9 @@ public final class YamlReader {
 
     /** How many values a file may have, those counted again that an alias repeats. */
     public static final int MOST_VALUES = 3_000_000;
+
+    /** Files that a Windows editor saved keep their byte-order marks when they are concatenated. */
+    private static final Pattern JOINED_MARK = Pattern.compile("\\uFEFF(?<=[\\r\\n]\\uFEFF)");
 
     private YamlReader() {}
 
@@ -29,7 +33,8 @@ public final class YamlReader {
      *
      * @throws YamlException at the first thing that cannot be read
      */
-    public static List<Document> documents(String text) {
+    public static List<Document> documents(String file) {
+        String text = JOINED_MARK.matcher(file).replaceAll("");
         if (text.stripLeading().startsWith("{")) {
             Optional<List<Document>> json = JsonObjects.read(text);
             if (json.isPresent()) {

@@ -30,6 +30,18 @@ class YamlReaderTest {
     }
 
     @Test
+    void readsConcatenatedFilesThatStartWithAByteOrderMark() {
+        for (String joint :
+                List.of("\n---\n\uFEFF", "\r\n---\r\n\uFEFF# two\r\n", "\n\uFEFF---\n", "\n---\n\uFEFF---\n")) {
+            assertThat(values("a: 1" + joint + "b: 2\n"))
+                    .startsWith(Map.of("a", 1))
+                    .endsWith(Map.of("b", 2));
+        }
+        assertThat(values("{\"a\": 1}\n\uFEFF{\"b\": 2}")).containsExactly(Map.of("a", 1), Map.of("b", 2));
+        assertThat(values("a: |\n  \uFEFFx\n")).containsExactly(Map.of("a", "\uFEFFx\n"));
+    }
+
+    @Test
     void readsJsonObjectsInARowIndentedWithTabs() {
         assertThat(values("{\n\t\"a\": [1,\t2]\n}\n{\"b\": \"\\ud83d\\ude00\"}{}"))
                 .containsExactly(Map.of("a", List.of(1, 2)), Map.of("b", "😀"), Map.of());
