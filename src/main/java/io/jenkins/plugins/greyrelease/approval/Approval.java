@@ -101,6 +101,11 @@ public record Approval(
         return new VoteCounter(rules, ballot, people).oneMore();
     }
 
+    /** Whether the votes are sufficient, and only the release window is still closed. */
+    public boolean waitsForWindow() {
+        return outcome() instanceof ApprovalOutcome.Open open && open.enough();
+    }
+
     /** Counts again: at a deadline, or when a window opens. */
     public Approval look(Instant now, ApproverDirectory people) {
         if (outcome.closed()) {

@@ -46,7 +46,10 @@ final class ApprovalAnswers {
     /** Has it answered. */
     void ask(VoteRequest question, InputGate.Question asked, ApprovalRun run) {
         if (voters.isEmpty()) {
-            stage.gate().ask(asked, decision -> answered(question, decision, run));
+            // Every vote shows the question again, but more votes do not open a release window.
+            if (!run.approval().waitsForWindow()) {
+                stage.gate().ask(asked, decision -> answered(question, decision, run));
+            }
         } else if (!begun) {
             begun = true;
             named(voters.get().voters(), run);

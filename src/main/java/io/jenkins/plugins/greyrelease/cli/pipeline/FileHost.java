@@ -206,6 +206,11 @@ final class FileHost extends StepHost {
 
     @Override
     public void show(VoteRequest question) {
+        boolean automatic = around.approval().yes();
+        // Every vote shows the question again, so that a person can change it. --yes would answer in an endless loop.
+        if (automatic && approval().approval().waitsForWindow()) {
+            return;
+        }
         InputGate.Question asked = new InputGate.Question(
                 context().id(),
                 question.message(),
@@ -220,7 +225,7 @@ final class FileHost extends StepHost {
                             decision.by().orElse("somebody"),
                             decision.proceed(),
                             around.pipeline().now(),
-                            decision.comment(),
+                            automatic && question.rules().commentNeeded() ? "approved with --yes" : decision.comment(),
                             "terminal",
                             question.ballot()));
         });
