@@ -14,6 +14,9 @@ import java.util.List;
  */
 public record ReleaseResult(
         String release, Outcome outcome, String image, String planHash, List<ClusterResult> clusters, String reason) {
+    /** The start of the reason if every cluster already ran the requested version. */
+    public static final String NOTHING_TO_RELEASE = "nothing to release";
+
     public ReleaseResult {
         clusters = List.copyOf(clusters);
     }

@@ -120,6 +120,7 @@ public final class ReleaseRun implements ReleaseHooks {
             early.clear();
         }
         return begun.result().thenApply(result -> {
+            UnchangedTags.warnings(spec, result).forEach(host::log);
             synchronized (early) {
                 notices.of(result, host.scheduler().now()).ifPresent(host::tell);
             }

@@ -1,0 +1,37 @@
+package io.jenkins.plugins.greyrelease.step.release;
+
+import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.release.ReleaseResult;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Explains that a release which found nothing to do has compared tags, and that a tag may have been pushed again. */
+final class UnchangedTags {
+    /** Tags without a version number, and those that conventionally follow a branch. */
+    private static final Pattern MUTABLE =
+            Pattern.compile("\\D*|.*(latest|snapshot|nightly).*", Pattern.CASE_INSENSITIVE);
+
+    private UnchangedTags() {}
+
+    /** A log line for each image without a digest; none if the release had work to do. */
+    static List<String> warnings(ReleaseSpec spec, ReleaseResult result) {
+        if (result.outcome() != ReleaseResult.Outcome.RELEASED
+                || !result.reason().startsWith(ReleaseResult.NOTHING_TO_RELEASE)
+                || spec.change() instanceof ReleaseSpec.Change.Earlier) {
+            return List.of();
+        }
+        return spec.change().images().stream()
+                .distinct()
+                .flatMap(image -> PodImages.read(image).stream()
+                        .filter(ref -> ref.digest().isEmpty())
+                        .map(ref -> warning(image, ref.tag().orElse(""))))
+                .toList();
+    }
+
+    private static String warning(String image, String tag) {
+        return (MUTABLE.matcher(tag).matches() ? "WARNING: " : "note: ") + image + " was compared only by its name. If"
+                + " this tag was pushed again, the new image was not released. Use a new tag or a digest, or add the"
+                + " registry to the fleet";
+    }
+}
