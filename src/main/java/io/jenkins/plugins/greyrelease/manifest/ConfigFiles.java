@@ -141,6 +141,24 @@ public record ConfigFiles(SortedMap<String, String> data, SortedMap<String, Stri
         return data.containsKey(file) || binaryData.containsKey(file);
     }
 
+    /** The names of all files, sorted. */
+    public List<String> names() {
+        return Stream.concat(data.keySet().stream(), binaryData.keySet().stream())
+                .sorted()
+                .toList();
+    }
+
+    /** A copy without the files of these names. */
+    public ConfigFiles without(List<String> excluded) {
+        SortedMap<String, String> texts = new TreeMap<>(data);
+        SortedMap<String, String> others = new TreeMap<>(binaryData);
+        excluded.forEach(file -> {
+            texts.remove(file);
+            others.remove(file);
+        });
+        return new ConfigFiles(texts, others);
+    }
+
     /** Ten hexadecimal digits, equal for equal files. */
     public String hash() {
         return Hashes.sha256(json()).substring(0, 10);

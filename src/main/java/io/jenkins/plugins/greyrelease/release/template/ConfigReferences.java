@@ -45,6 +45,24 @@ public final class ConfigReferences {
         return names(template).stream().filter(own).toList();
     }
 
+    /** The files of the configuration that the template selects with {@code items}, {@code key} or {@code subPath}. */
+    public static Set<String> readByName(PodTemplateSpec template, Configuration config, String app) {
+        JsonNode tree = JSON.valueToTree(template);
+        Predicate<String> own = own(config.place(), app);
+        Set<String> files = new TreeSet<>();
+        found(tree, own).forEach(source -> files.addAll(source.findValuesAsText("key")));
+        Set<String> volumes = new TreeSet<>();
+        for (JsonNode volume : tree.path("spec").path("volumes")) {
+            if (!found(volume, own).isEmpty()) {
+                volumes.add(volume.path(NAME).asText());
+            }
+        }
+        tree.findParents("subPath").stream()
+                .filter(mount -> volumes.contains(mount.path(NAME).asText()))
+                .forEach(mount -> files.add(mount.path("subPath").asText()));
+        return files;
+    }
+
     /**
      * The template with the new configuration.
      *

@@ -3,27 +3,41 @@ package io.jenkins.plugins.greyrelease.step.release;
 import io.jenkins.plugins.greyrelease.release.Configuration.Place;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.NamePatterns;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The argument {@code config}.
  *
  * @param from folder or file of the workspace
  * @param place where the pods read it
+ * @param include files of the directory that are released although they look like local files, such as {@code .env}
  */
-public record ConfigArgument(String from, Place place) {
+public record ConfigArgument(String from, Place place, List<String> include) {
     static final String NAME = "config";
 
-    private static final Set<String> KEYS = Set.of("from", "mountPath", "replaces");
+    private static final Set<String> KEYS = Set.of("from", "mountPath", "replaces", "include");
     private static final String ALLOWED = "must be a folder or a file, such as 'conf/', or a map with from and one of"
             + " mountPath and replaces, such as [from: 'conf/', mountPath: '/etc/shop']; in a form or a command:"
-            + " from=conf/; mountPath=/etc/shop";
+            + " from=conf/; mountPath=/etc/shop. The key include names files such as .env, which are otherwise left out";
     /** Without {@code :}, which Kubernetes refuses, and without steps up. */
     private static final Pattern PATH = Pattern.compile("(/(?!\\.\\.?(/|$))[^/:]+)+");
+
+    public ConfigArgument {
+        include = List.copyOf(include);
+    }
+
+    /** Whether the argument names this file itself, and not only its directory. */
+    boolean names(String file) {
+        return include.contains(file) || ("/" + from.replace('\\', '/')).endsWith("/" + file);
+    }
 
     /**
      * Empty if it was not given or is wrong.
@@ -37,8 +51,11 @@ public record ConfigArgument(String from, Place place) {
         Object value = reader.value(NAME);
         Map<String, String> given = new LinkedHashMap<>();
         if (value instanceof Map<?, ?> map) {
-            map.forEach((key, each) ->
-                    given.put(String.valueOf(key), String.valueOf(each).strip()));
+            map.forEach((key, each) -> given.put(
+                    String.valueOf(key),
+                    each instanceof Collection<?> list
+                            ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
+                            : String.valueOf(each).strip()));
         } else {
             fields(String.valueOf(value).strip(), given);
         }
@@ -57,7 +74,11 @@ public record ConfigArgument(String from, Place place) {
                     new Place(
                             Optional.of(path).filter(text -> !text.isEmpty()),
                             container.filter(name -> !path.isEmpty()),
-                            Optional.of(replaces).filter(text -> !text.isEmpty()))));
+                            Optional.of(replaces).filter(text -> !text.isEmpty())),
+                    Stream.of(given.getOrDefault("include", "").split(","))
+                            .map(String::strip)
+                            .filter(file -> !file.isEmpty())
+                            .toList()));
         }
         return Optional.empty();
     }

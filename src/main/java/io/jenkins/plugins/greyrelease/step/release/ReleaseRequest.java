@@ -132,6 +132,9 @@ public sealed interface ReleaseRequest {
                     .thenCompose(rest -> patched(host, rest))
                     .thenCompose(change -> chosen(host.fleet(), args.clusters(), args.namespace(), args.app())
                             .thenApply(names -> args.spec(names, change)))
+                    .thenCompose(asked -> args.config()
+                            .map(config -> new ConfigSelection(host, config, asked).select())
+                            .orElseGet(() -> CompletableFuture.completedFuture(asked)))
                     .thenCompose(spec -> SpreadCheck.of(host, spec));
         }
 

@@ -1,0 +1,127 @@
+package io.jenkins.plugins.greyrelease.step.release;
+
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
+import io.jenkins.plugins.greyrelease.release.Configuration;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
+import io.jenkins.plugins.greyrelease.release.remote.PinnedDigests;
+import io.jenkins.plugins.greyrelease.release.template.ConfigReferences;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
+import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which files of a configuration directory go into the ConfigMap, and logs them.
+ *
+ * <p>Files that hold local secrets, or that an operating system or editor created, are left out unless the user names
+ * them. The selection is part of the plan hash, so it must never change while a release is in progress.
+ */
+final class ConfigSelection {
+    private static final Pattern LOCAL_FILE = Pattern.compile(
+            "\\.env(\\..+|rc)?|\\.DS_Store|\\._.+|Thumbs\\.db|desktop\\.ini|\\..+\\.sw[op]", Pattern.CASE_INSENSITIVE);
+    /** The step stores the excluded names under this key, for a restart of Jenkins. */
+    private static final String EXCLUDED = "excluded configuration files";
+
+    private final StepEnvironment host;
+    private final ConfigArgument argument;
+    private final ReleaseSpec withAllFiles;
+    private final Configuration config;
+
+    /** @param withAllFiles a release whose configuration has every file of the directory */
+    ConfigSelection(StepEnvironment host, ConfigArgument argument, ReleaseSpec withAllFiles) {
+        this.host = host;
+        this.argument = argument;
+        this.withAllFiles = withAllFiles;
+        this.config = withAllFiles.change().config().orElseThrow();
+    }
+
+    /** The release with the selected files. Fails with a {@link RefusedException} if none is left. */
+    CompletableFuture<ReleaseSpec> select() {
+        List<String> missing = argument.include().stream()
+                .filter(file -> !config.files().has(file))
+                .toList();
+        if (!missing.isEmpty()) {
+            return CompletableFuture.failedFuture(new RefusedException("config: include names "
+                    + String.join(", ", missing) + ", but " + config.from() + " has no such file"));
+        }
+        List<String> local = config.files().names().stream()
+                .filter(file -> LOCAL_FILE.matcher(file).matches() && !argument.names(file))
+                .toList();
+        if (local.isEmpty()) {
+            return CompletableFuture.completedFuture(without(local));
+        }
+        return excluded(local).thenCompose(files -> host.keep(EXCLUDED, String.join(" ", files))
+                .thenApply(kept -> without(files)));
+    }
+
+    private CompletableFuture<List<String>> excluded(List<String> local) {
+        Optional<String> stored = host.kept(EXCLUDED);
+        if (stored.isPresent()) {
+            List<String> names = List.of(stored.get().split(" "));
+            return CompletableFuture.completedFuture(
+                    local.stream().filter(names::contains).toList());
+        }
+        // A release that was started with all files, as earlier versions did, has to end with them.
+        if (host.hasBegunRelease()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        return PinnedDigests.underWay(host.fleet(), withAllFiles)
+                .thenCombine(readByName(), (started, needed) -> local.stream()
+                        .filter(file -> started.isEmpty() && !needed.contains(file))
+                        .toList());
+    }
+
+    /** The files that the new manifest, or else a Deployment in one of the clusters, reads by name. */
+    private CompletableFuture<Set<String>> readByName() {
+        if (withAllFiles.change().code().orElse(null) instanceof Change.Manifest manifest) {
+            return CompletableFuture.completedFuture(readByName(Stream.of(manifest.deployment())));
+        }
+        return Futures.all(withAllFiles.clusters().stream()
+                        .flatMap(name -> host.fleet().member(name).stream())
+                        .filter(member -> member.allows(withAllFiles.namespace()))
+                        .map(member -> member.cluster()
+                                .get(Kind.DEPLOYMENT, withAllFiles.namespace(), withAllFiles.app())
+                                // Preflight reads the Deployment again. It reports the error, or a file that is
+                                // missing.
+                                .handle((deployment, failure) -> Optional.ofNullable(deployment)))
+                        .toList())
+                .thenApply(all -> readByName(all.stream().flatMap(Optional::stream)));
+    }
+
+    private Set<String> readByName(Stream<Deployment> deployments) {
+        return deployments
+                .flatMap(each ->
+                        ConfigReferences.readByName(each.getSpec().getTemplate(), config, withAllFiles.app()).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private ReleaseSpec without(List<String> excluded) {
+        ConfigFiles files = config.files().without(excluded);
+        String names = String.join(", ", excluded);
+        String remedy = "To release such a file, name it: config: 'from=" + config.from() + "; include=NAME'";
+        if (files.names().isEmpty()) {
+            throw new RefusedException("config: " + config.from() + " has only local files: " + names + ". " + remedy);
+        }
+        host.log("configuration files from " + config.from() + ": " + String.join(", ", files.names()));
+        if (!excluded.isEmpty()) {
+            host.log("WARNING: local files are left out of the configuration: " + names + ". " + remedy);
+        }
+        return withAllFiles.with(
+                replaced(withAllFiles.change(), new Configuration(config.from(), files, config.place())));
+    }
+
+    private static Change replaced(Change change, Configuration selected) {
+        return change instanceof Change.Patched patched
+                ? new Change.Patched(patched.rest().map(rest -> replaced(rest, selected)), patched.template())
+                : new Change.Configured(change.code(), selected);
+    }
+}
