@@ -44,6 +44,7 @@ final class StepRun implements StepContext {
     private String message = "";
     private BuildResult warning = BuildResult.SUCCESS;
     private Assumption assumption;
+    private boolean checksNothing;
     private boolean over;
 
     StepRun(PipelineEngine engine, CpsThread thread, StepCall call, Position position) {
@@ -189,7 +190,7 @@ final class StepRun implements StepContext {
 
     private void end() {
         over = true;
-        thread.count(evidence);
+        thread.count(checksNothing ? Evidence.FLOW : evidence);
         new ArrayList<>(bodies).forEach(CpsThread::kill);
         engine.listener().stepEnded(id, status, message);
     }
@@ -301,6 +302,11 @@ final class StepRun implements StepContext {
     @Override
     public void assumed() {
         evidence = Evidence.ASSUMED;
+    }
+
+    @Override
+    public void checksNothing() {
+        checksNothing = true;
     }
 
     @Override

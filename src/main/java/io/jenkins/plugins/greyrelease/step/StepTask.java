@@ -22,6 +22,14 @@ public interface StepTask {
         return false;
     }
 
+    /**
+     * Whether the task examines something and can fail for what it finds. Only such a task makes the block of a release
+     * count as a passed check.
+     */
+    default boolean isCheck() {
+        return false;
+    }
+
     /** Whether the task runs commands of its caller in pods, so that a run needs a permission of its own. */
     default boolean runsCommands() {
         return false;

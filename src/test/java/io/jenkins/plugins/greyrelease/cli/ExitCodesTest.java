@@ -60,15 +60,6 @@ class ExitCodesTest {
               - {name: copy, url: 'https://copy.example'}
             """;
 
-    /** Commands validate it, but the simulation replaces their clients. */
-    private static final String KUBECONFIG = """
-            clusters: [{name: unused, cluster: {server: 'https://unused.example'}}]
-            users: [{name: unused, user: {token: unused}}]
-            contexts:
-              - {name: east, context: {cluster: unused, user: unused}}
-              - {name: west, context: {cluster: unused, user: unused}}
-            """;
-
     private static final String APP = """
             apiVersion: apps/v1
             kind: Deployment
@@ -401,7 +392,7 @@ class ExitCodesTest {
 
         private void writeFiles() throws IOException {
             shell.file("fleet.yaml", FLEET);
-            shell.file("kubeconfig", KUBECONFIG);
+            shell.file("kubeconfig", VirtualFleet.KUBECONFIG);
             shell.file("app.yaml", APP);
             shell.file(
                     "new.yaml",

@@ -55,12 +55,21 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Runs one command against simulated clusters, services and registries in virtual time.
+ * Runs commands against simulated clusters, services and registries in virtual time.
  *
  * <p>Threads: the simulation runs on the test's thread and the command on its own. Calls from the command are queued
  * for the simulation, and virtual time advances only while the command waits.
  */
 final class VirtualFleet {
+    /** For clusters east and west. Commands validate it, but the simulation replaces their clients. */
+    static final String KUBECONFIG = """
+            clusters: [{name: unused, cluster: {server: 'https://unused.example'}}]
+            users: [{name: unused, user: {token: unused}}]
+            contexts:
+              - {name: east, context: {cluster: unused, user: unused}}
+              - {name: west, context: {cluster: unused, user: unused}}
+            """;
+
     private static final Set<String> WRITES = Set.of("create", "update", "patch", "scale", "delete", "evict", "exec");
     private static final long POLL_NANOS = 500_000;
 

@@ -44,6 +44,7 @@ final class ReleaseSteps {
 
         @Override
         void start(StepContext context, Map<String, Object> given, StepHost host) {
+            context.checksNothing();
             ReleaseRequest request = ReleaseRequest.of(step, given);
             request.run(host, host.hasBlock())
                     .whenCompleteAsync(

@@ -37,6 +37,9 @@ final class TaskStep extends PluginStep {
         });
         StepHost host = hosts.create(step, context, body);
         host.begins();
+        if (!task.isCheck()) {
+            context.checksNothing();
+        }
         TaskRunner work = new TaskRunner(task, host, TaskRunner.Rules.NONE);
         context.onStop(interruption -> work.stop(interruption.getMessage()));
         host.start(work).whenCompleteAsync((outcome, broken) -> end(host, outcome, broken), host.pipeline());

@@ -63,6 +63,9 @@ public interface StepContext {
     /** What the call is told is taken for granted: that it succeeds proves nothing. */
     void assumed();
 
+    /** Marks the call as work that examines nothing, so that it does not count as the check of a batch. */
+    void checksNothing();
+
     /**
      * What stands in for an outside effect; tells the listener.
      *

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Steps whose effect lies outside of the rehearsal, and of which it is known what they return. */
@@ -46,6 +47,24 @@ final class OutsideSteps {
             Map.entry("discordSend", "description"),
             Map.entry("s3Upload", "file"),
             Map.entry("s3Download", "file"));
+
+    /** Steps that only send a notification or copy files. */
+    private static final Set<String> PUBLISHING = Set.of(
+            "mail",
+            "emailext",
+            "slackSend",
+            "githubNotify",
+            "updateGitlabCommitStatus",
+            "office365ConnectorSend",
+            "telegramSend",
+            "discordSend",
+            "archiveArtifacts",
+            "copyArtifacts",
+            "publishHTML",
+            "nexusArtifactUploader",
+            "nexusPublisher",
+            "s3Upload",
+            "s3Download");
 
     private OutsideSteps() {}
 
@@ -86,7 +105,23 @@ final class OutsideSteps {
                 AssumedStep.returning(
                         step(HiddenCalls.DOCKER).sole("command", Type.STRING).needsNode(), args -> null)));
         SILENT.forEach((name, sole) -> all.add(returning(step(name).soleOptional(sole, Type.ANY), args -> null)));
-        return List.copyOf(all);
+        return all.stream()
+                .map(step -> PUBLISHING.contains(step.name()) ? new Publishing(step) : step)
+                .toList();
+    }
+
+    /** A step that does not count as the check of a batch. */
+    private record Publishing(StepHandler step) implements StepHandler {
+        @Override
+        public CallSpec spec() {
+            return step.spec();
+        }
+
+        @Override
+        public void start(StepContext context, Map<String, Object> given, StepBody body) {
+            context.checksNothing();
+            step.start(context, given, body);
+        }
     }
 
     /**

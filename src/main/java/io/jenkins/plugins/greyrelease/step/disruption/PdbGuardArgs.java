@@ -92,6 +92,11 @@ public record PdbGuardArgs(
     }
 
     @Override
+    public boolean isCheck() {
+        return !failOn.isEmpty();
+    }
+
+    @Override
     public CompletableFuture<List<FleetMember>> members(Fleet fleet) {
         if (app.isEmpty()) {
             return CompletableFuture.completedFuture(ClusterChoice.open(fleet, clusters, namespace));

@@ -71,4 +71,9 @@ public record GateTerms(
         }
         return terms;
     }
+
+    /** Whether a worse version has any consequence. */
+    boolean decides() {
+        return !dryRun && worse != GateEnd.CONTINUE;
+    }
 }

@@ -98,6 +98,11 @@ public record JiraChangeArgs(
     }
 
     @Override
+    public boolean isCheck() {
+        return !require.isEmpty();
+    }
+
+    @Override
     public RunningTask run(StepEnvironment host, List<FleetMember> members, TaskRunner.Rules rules) {
         return new JiraChangeRun(host, this);
     }

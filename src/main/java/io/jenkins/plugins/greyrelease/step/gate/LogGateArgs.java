@@ -51,6 +51,11 @@ public record LogGateArgs(LinePattern pattern, Optional<String> container, GateT
     }
 
     @Override
+    public boolean isCheck() {
+        return terms.decides();
+    }
+
+    @Override
     public boolean onlyAsks() {
         return true;
     }

@@ -104,6 +104,11 @@ public record MetricGateArgs(
     }
 
     @Override
+    public boolean isCheck() {
+        return terms.decides();
+    }
+
+    @Override
     public boolean onlyAsks() {
         return true;
     }

@@ -84,6 +84,11 @@ public record SonarGateArgs(
     }
 
     @Override
+    public boolean isCheck() {
+        return onFailure != GateEnd.CONTINUE;
+    }
+
+    @Override
     public boolean onlyAsks() {
         return true;
     }

@@ -90,6 +90,11 @@ public record HarborSyncArgs(
 
     /** Only existing registries; unknown ones are reported when the task begins. */
     @Override
+    public boolean isCheck() {
+        return maxSeverity.isPresent() || signed;
+    }
+
+    @Override
     public List<String> pushes(Registries registries) {
         return to.stream()
                 .filter(name -> registries.find(name).isPresent())

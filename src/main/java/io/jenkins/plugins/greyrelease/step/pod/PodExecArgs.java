@@ -133,6 +133,11 @@ public record PodExecArgs(
     }
 
     @Override
+    public boolean isCheck() {
+        return !ignoresFailures;
+    }
+
+    @Override
     public Optional<String> app() {
         return Optional.of(deployment);
     }
