@@ -28,7 +28,6 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -153,21 +152,8 @@ public record Kind<T extends HasMetadata>(
             "verticalpodautoscalers",
             true);
     /** Istio's subsets; served only where Istio is installed. */
-    public static final Kind<GenericKubernetesResource> DESTINATION_RULE = destinationRule("v1");
-
-    /** The same in each version that Istio may serve, newest first. */
-    public static final List<Kind<GenericKubernetesResource>> DESTINATION_RULES =
-            List.of(DESTINATION_RULE, destinationRule("v1beta1"), destinationRule("v1alpha3"));
-
-    private static Kind<GenericKubernetesResource> destinationRule(String version) {
-        return new Kind<>(
-                GenericKubernetesResource.class,
-                "networking.istio.io",
-                version,
-                "DestinationRule",
-                "destinationrules",
-                true);
-    }
+    public static final Kind<GenericKubernetesResource> DESTINATION_RULE = new Kind<>(
+            GenericKubernetesResource.class, "networking.istio.io", "v1", "DestinationRule", "destinationrules", true);
 
     /** The groups that are compiled into every API server. */
     private static final Set<String> BUILT_IN = Set.of(

@@ -9,7 +9,8 @@ import java.util.List;
  * Services and rules with other names, so it has to copy such a policy or reject the release.
  */
 public enum PolicyKind {
-    DESTINATION_RULE(Target.SERVICE, Kind.DESTINATION_RULES),
+    DESTINATION_RULE(
+            Target.SERVICE, "networking.istio.io", "DestinationRule", "destinationrules", "v1", "v1beta1", "v1alpha3"),
     BACKEND_TLS(
             Target.SERVICE, "gateway.networking.k8s.io", "BackendTLSPolicy", "backendtlspolicies", "v1", "v1alpha3"),
     BACKEND_TRAFFIC(
@@ -60,16 +61,10 @@ public enum PolicyKind {
     private final List<Kind<GenericKubernetesResource>> versions;
 
     PolicyKind(Target target, String group, String kind, String plural, String... versions) {
-        this(
-                target,
-                Arrays.stream(versions)
-                        .map(version -> new Kind<>(GenericKubernetesResource.class, group, version, kind, plural, true))
-                        .toList());
-    }
-
-    PolicyKind(Target target, List<Kind<GenericKubernetesResource>> versions) {
         this.target = target;
-        this.versions = versions;
+        this.versions = Arrays.stream(versions)
+                .map(version -> new Kind<>(GenericKubernetesResource.class, group, version, kind, plural, true))
+                .toList();
     }
 
     public Target target() {

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.PolicyKind;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
@@ -69,7 +70,7 @@ public final class SimulatedGateway {
         for (Kind<GenericKubernetesResource> kind : ROUTE_VERSIONS) {
             server.list(kind, null, null).forEach(route -> routes.put(name(kind, route), rules(kind, route)));
         }
-        for (Kind<GenericKubernetesResource> kind : Kind.DESTINATION_RULES) {
+        for (Kind<GenericKubernetesResource> kind : PolicyKind.DESTINATION_RULE.versions()) {
             server.list(kind, null, null).forEach(rule -> destinationRules.put(name(kind, rule), spec(rule)));
         }
         server.list(Kind.CONFIG_MAP, null, null).stream()
@@ -142,7 +143,7 @@ public final class SimulatedGateway {
         } else if (change.object() instanceof GenericKubernetesResource object) {
             if (ROUTE_KINDS.contains(kind.kind())) {
                 follow(ROUTES, routes, name(kind, object), deleted ? null : rules(kind, object));
-            } else if (Kind.DESTINATION_RULES.contains(kind)) {
+            } else if (PolicyKind.DESTINATION_RULE.versions().contains(kind)) {
                 follow(ROUTES, destinationRules, name(kind, object), deleted ? null : spec(object));
             }
         } else if (change.object() instanceof ConfigMap map && RulesForProxies.isIn(map)) {
