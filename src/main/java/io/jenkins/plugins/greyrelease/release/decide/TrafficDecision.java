@@ -173,7 +173,7 @@ final class TrafficDecision {
                 .or(() -> first(
                         seen.services().pinned(),
                         each -> own.contains(each) ? Optional.empty() : Optional.of(ServiceDecision.unpin(each))))
-                .or(() -> services.generate(inUse(divided(), pinned())))
+                .or(() -> services.generate(seen.inUse(divided(), pinned())))
                 .or(() -> first(
                         pinned(), each -> services.pinnedTo(each).flatMap(track -> services.pin(each, track, ""))))
                 .or(() -> first(divided(), this::refreshAddedRules))
@@ -198,12 +198,6 @@ final class TrafficDecision {
                         : divide(route, Division.of(current.share()), ", without rules for 'match' and 'users'"));
     }
 
-    private List<Service> inUse(List<TrafficRoute<?>> dividing, List<Service> pinning) {
-        return Stream.concat(seen.routedBy(dividing).stream(), pinning.stream())
-                .distinct()
-                .toList();
-    }
-
     /**
      * Gives the new version this share in all routes and switched Services; empty when the gateways have applied it.
      */
@@ -217,7 +211,7 @@ final class TrafficDecision {
                         || conflicts.of(route, division).isEmpty())
                 .toList();
         return first(reverts ? List.of() : routes, (TrafficRoute<?> route) -> conflict(route, division))
-                .or(() -> services.generate(inUse(dividing, switched)))
+                .or(() -> services.generate(seen.inUse(dividing, switched)))
                 .or(() -> first(dividing, route -> divide(route, division, "")
                         .map(write -> awaitServices(route, division).orElse(write))))
                 .or(() -> first(switched, own -> services.pin(own, track(share), "")))

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Checks, without any API call, that the requests for an app can be divided as the release asks. */
 final class TrafficCheck {
@@ -58,9 +57,7 @@ final class TrafficCheck {
 
     /** The Services of the app from which the release would generate others. */
     List<Service> services() {
-        return Stream.concat(seen.routedBy(routes).stream(), switched.stream())
-                .distinct()
-                .toList();
+        return seen.inUse(routes, switched);
     }
 
     /** The divisions that differ in their rules: one for each share of users. */

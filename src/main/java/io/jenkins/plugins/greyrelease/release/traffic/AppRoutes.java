@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How requests reach an app in one cluster, as one release sees it.
@@ -145,6 +146,13 @@ public record AppRoutes(
                         .anyMatch(each -> each.read(new VersionNames(services.release(), Set.of(name)))
                                 .leadsToApp()))
                 .map(Target::of)
+                .toList();
+    }
+
+    /** The Services from which a release generates one for each version: the routed ones, then the switched ones. */
+    public List<Service> inUse(List<TrafficRoute<?>> routes, List<Service> switched) {
+        return Stream.concat(routedBy(routes).stream(), switched.stream())
+                .distinct()
                 .toList();
     }
 
