@@ -18,9 +18,9 @@ public interface MetricSource extends NamedExtension {
      *
      * @param server which one
      * @return by name of pod. Counts only grow: since the start of the pod or since any other moment that stays the
-     *     same. Pods that were not asked for do no harm. Fails with an {@link IllegalStateException} if asking again is
-     *     in vain; after any other failure the gate asks again. Fails with a {@link QueryMismatchException} if the
-     *     query can never match
+     *     same. Pods that were not asked for do no harm. Fails with an {@link IllegalStateException} if a retry cannot
+     *     succeed; after any other failure the gate retries. Fails with a {@link QueryMismatchException} if the query
+     *     can never match
      */
     CompletableFuture<Map<String, PodCount>> counts(MetricServer server, MetricQuestion question);
 
