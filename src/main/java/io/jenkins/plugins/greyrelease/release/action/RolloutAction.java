@@ -163,6 +163,9 @@ public sealed interface RolloutAction {
         /** The code of a stop that nothing here can end: another process drives the release. */
         public static final String TAKEN_OVER = "taken-over";
 
+        /** The code of a stop because the stable Deployment has the labels of another release. */
+        public static final String LOCKED = "locked";
+
         /** {@code holder} drives the app's release in a cluster now. */
         public static Stop takenOver(String app, String cluster, String holder) {
             return new Stop(

@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.preflight.RolloutContext;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppInformers;
@@ -24,6 +25,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -34,6 +37,9 @@ import java.util.stream.Stream;
  * <p>Threads: everything happens on the release's own executor.
  */
 public final class ClusterRollout {
+    /** The Lease is polled once per duration, so the Lease of a dead process has been taken over before that. */
+    private static final int POLLS_BEFORE_WARNING = 3;
+
     private volatile RolloutContext place;
     private final ReleaseSpec spec;
     private final String release;
@@ -44,7 +50,9 @@ public final class ClusterRollout {
     private final ClusterReachability contact;
     private final Backoff backoff;
     private final DeferredPreflight admission;
-    private final LeaseWait waits;
+    private final RolloutReconciler.Lockout lockout = new LeaseLockout();
+    private final BooleanSupplier holdsAnyLease;
+    private LeaseWait waits;
     private volatile RolloutAction told;
     private volatile LeaseKeeper lease;
     private volatile RolloutReconciler driver;
@@ -52,6 +60,13 @@ public final class ClusterRollout {
     private boolean revert;
     private boolean closed;
     private boolean acquired;
+    private boolean hasWritten;
+    private boolean lockedOut;
+    private int blockedPolls;
+
+    /** Completes when {@link #lease} has been released; null if that was not requested. */
+    private CompletableFuture<Void> leaseReleased;
+
     private volatile int epoch;
     /** Gives back the caches that are filled while the Lease is taken. */
     private Runnable ahead = () -> {};
@@ -70,10 +85,15 @@ public final class ClusterRollout {
         this.backoff = new Backoff(engine.ids(), Duration.ofMillis(200), Duration.ofSeconds(30));
         this.admission = new DeferredPreflight(place, spec, release, engine, serial, new Doorkeeper());
         this.waits = new LeaseWait(place, spec, release, engine, serial, listener);
+        this.holdsAnyLease = inbox.holdsAnyLease();
     }
 
-    /** Where the events of a cluster go. */
-    public record Inbox(Executor serial, java.util.function.BiConsumer<String, RolloutEvent> listener) {}
+    /**
+     * Where the events of a cluster go.
+     *
+     * @param holdsAnyLease whether the release holds the Lease in one of its clusters
+     */
+    public record Inbox(Executor serial, BiConsumer<String, RolloutEvent> listener, BooleanSupplier holdsAnyLease) {}
 
     public RolloutContext place() {
         return place;
@@ -108,9 +128,8 @@ public final class ClusterRollout {
     }
 
     private void go(boolean turned) {
-        if (turned && driver != null) {
-            driver.close();
-            driver = null;
+        if (turned) {
+            closeDriver();
         }
         if (driver != null) {
             driver.goal(goal);
@@ -121,6 +140,74 @@ public final class ClusterRollout {
             lease.acquire(this::leaseChanged, this::leaseFailed).thenRun(this::acquired);
         } else if (epoch > 0) {
             drive();
+        } else {
+            skipNeedlessRollback();
+        }
+    }
+
+    private void closeDriver() {
+        if (driver != null) {
+            hasWritten |= driver.hasWritten();
+            driver.close();
+            driver = null;
+        }
+    }
+
+    /**
+     * Stops waiting for another release's Lease if there is nothing to roll back here. That release may itself be
+     * waiting for a Lease that this one holds until its rollback has ended.
+     */
+    private void skipNeedlessRollback() {
+        boolean untouched = place.standing().stage() == Stage.UNTOUCHED && !hasWritten();
+        String holder = lease == null || acquired ? "" : lease.other();
+        if (goal instanceof RolloutGoal.Back && untouched && !holder.isEmpty() && !holder.endsWith("/" + release)) {
+            releaseLease();
+            RolloutAction done =
+                    new RolloutAction.Reached(RolloutAction.End.OLD, spec.app() + " was not touched by this release");
+            // The caller may be in the middle of giving goals to all clusters.
+            serial.execute(() -> listener.accept(new RolloutEvent.Settled(goal, done)));
+        }
+    }
+
+    /** Releases the Lease, or stops waiting for it. */
+    private CompletableFuture<Void> releaseLease() {
+        if (leaseReleased == null) {
+            acquired = false;
+            waits.close();
+            leaseReleased = lease.giveUp();
+        }
+        return leaseReleased;
+    }
+
+    /** Releases the Lease while another release has locked the app, and acquires it again afterwards. */
+    private final class LeaseLockout implements RolloutReconciler.Lockout {
+        @Override
+        public boolean isActive() {
+            return lockedOut;
+        }
+
+        @Override
+        public void start() {
+            lockedOut = true;
+            releaseLease();
+        }
+
+        @Override
+        public void end() {
+            closeDriver();
+            lockedOut = false;
+            epoch = 0;
+            // A deletion that is still being retried would delete the new Lease, which has the same holder.
+            releaseLease().thenRunAsync(this::restart, serial);
+        }
+
+        private void restart() {
+            if (!closed) {
+                lease = null;
+                leaseReleased = null;
+                waits = new LeaseWait(place, spec, release, engine, serial, listener);
+                go(false);
+            }
         }
     }
 
@@ -224,9 +311,14 @@ public final class ClusterRollout {
         return goal instanceof RolloutGoal.Hold ? "not its turn" : "taking its lease";
     }
 
-    /** Whether this process has ever held the app's Lease in this cluster. */
-    public boolean driven() {
+    /** Whether this process has acquired the app's Lease in this cluster and has not released it. */
+    public boolean holdsLease() {
         return acquired;
+    }
+
+    /** Whether this process has sent a write that may have changed the app in this cluster. */
+    public boolean hasWritten() {
+        return hasWritten || driver != null && driver.hasWritten();
     }
 
     /** Stops everything here without a write or an event. */
@@ -246,7 +338,7 @@ public final class ClusterRollout {
 
     /** Releases the Lease in the middle of the release, if the cluster answers. */
     public CompletableFuture<Void> giveBack() {
-        return lease == null ? CompletableFuture.completedFuture(null) : lease.giveUp();
+        return lease == null ? CompletableFuture.completedFuture(null) : releaseLease();
     }
 
     /** Ends the release here and releases the Lease. */
@@ -270,7 +362,7 @@ public final class ClusterRollout {
         return lease == null
                 ? new LeaseCleanup(place.cluster(), spec, engine, serial)
                         .clear(holder -> holder.endsWith("/" + release))
-                : lease.giveUp();
+                : releaseLease();
     }
 
     private void leaseChanged() {
@@ -279,14 +371,28 @@ public final class ClusterRollout {
         if (driver != null) {
             driver.renewed();
         } else if (!acquired && !lease.other().isEmpty()) {
-            waits.seen(lease.other());
+            waits.seen(lease.other(), !holdsAnyLease.getAsBoolean());
+            skipNeedlessRollback();
+            warnOfMutualWait();
+        }
+    }
+
+    /** A release keeps the Leases of its finished clusters, so two releases can wait for each other without a lock. */
+    private void warnOfMutualWait() {
+        boolean blocked = leaseReleased == null
+                && !lease.other().endsWith("/" + release)
+                && !lease.other().startsWith(LeaseKeeper.FAILOVER_HOLDER);
+        if (blocked && holdsAnyLease.getAsBoolean() && ++blockedPolls == POLLS_BEFORE_WARNING) {
+            listener.accept(new RolloutEvent.Wrote(
+                    ReleaseEvent.Kind.WARNING,
+                    "still waiting for the Lease of " + spec.app() + ", which " + lease.other()
+                            + " holds. If that release is waiting for a cluster of this one, roll one of them back"));
         }
     }
 
     private void acquired() {
         acquired = true;
         waits.end(lease.other());
-        listener.accept(new RolloutEvent.Driving());
         readEpoch();
     }
 
@@ -314,19 +420,28 @@ public final class ClusterRollout {
                     }
                     if (failure == null) {
                         contact.answered();
-                        epoch = after(Optional.of(stable));
-                        drive();
+                        start(Optional.of(stable));
                         return;
                     }
                     KubeException cause = KubeCalls.cause(place.name(), "read " + spec.app(), failure);
                     if (cause.reason() == Reason.NOT_FOUND) {
-                        epoch = after(Optional.empty());
-                        drive();
+                        start(Optional.empty());
                         return;
                     }
                     contact.failed(cause.getMessage());
                     engine.scheduler().after(backoff.next(cause.retryAfter()), () -> serial.execute(this::readEpoch));
                 }));
+    }
+
+    private void start(Optional<Deployment> stable) {
+        if (stable.filter(each -> Workloads.isLockedByOther(each, release)).isPresent()) {
+            // No Driving event: it opens the record, and would replace the request that resumes the other release.
+            lockout.start();
+        } else {
+            listener.accept(new RolloutEvent.Driving());
+        }
+        epoch = after(stable);
+        drive();
     }
 
     private int after(Optional<Deployment> stable) {
@@ -355,7 +470,7 @@ public final class ClusterRollout {
                 .filter(each -> !revert)
                 .map(each -> each.object(spec.namespace(), spec.app(), ReleaseLabels.ofConfig(spec.app(), release)));
         driver = new RolloutReconciler(
-                place, lease, terms.get(), new RolloutReconciler.Setting(engine, serial, listener, config));
+                place, lease, terms.get(), new RolloutReconciler.Setting(engine, serial, listener, config, lockout));
         driver.goal(goal);
         giveBackCaches();
     }

@@ -37,6 +37,8 @@ final class LeaseWait {
     private boolean asks;
     private boolean over;
     private boolean occupied;
+    private boolean mayWait;
+    private boolean announced;
 
     LeaseWait(
             RolloutContext place,
@@ -53,8 +55,13 @@ final class LeaseWait {
         this.listener = listener;
     }
 
-    /** Another process holds the Lease. */
-    void seen(String holder) {
+    /**
+     * Another process holds the Lease.
+     *
+     * @param mayWait false if this release holds a Lease elsewhere, which an identical release may be waiting for
+     */
+    void seen(String holder, boolean mayWait) {
+        this.mayWait = mayWait;
         if (!asks && !over) {
             asks = true;
             if (holder.startsWith(LeaseKeeper.FAILOVER_HOLDER)) {
@@ -113,13 +120,22 @@ final class LeaseWait {
     private void found(Deployment stable, String holder) {
         String other = Workloads.label(stable, ReleaseLabels.RELEASE);
         if (other.equals(release)
-                || PlanBinding.named(Workloads.label(stable, ReleaseLabels.PLAN), spec)
-                        .isPresent()) {
+                || mayWait
+                        && PlanBinding.named(Workloads.label(stable, ReleaseLabels.PLAN), spec)
+                                .isPresent()) {
+            asks = other.equals(release); // otherwise check again, because mayWait can change
+            if (announced) {
+                return;
+            }
+            announced = true;
             listener.accept(new RolloutEvent.Wrote(
                     ReleaseEvent.Kind.WROTE,
                     "waits: " + holder + " drives release " + other
-                            + ", which is this very version and plan; goes on here when that one has ended, or once"
-                            + " its Lease has not changed for " + LeaseKeeper.DURATION.toSeconds() + " s"));
+                            + ", which is this very version and plan; goes on here when that one has ended"
+                            + (other.equals(release)
+                                    ? ", or once its Lease has not changed for " + LeaseKeeper.DURATION.toSeconds()
+                                            + " s"
+                                    : "")));
             return;
         }
         ReleaseSpec here = engine.supply().in(place.member().spec(), spec);

@@ -17,6 +17,7 @@ import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.traffic.AppRoutes;
 import io.jenkins.plugins.greyrelease.runtime.AdminLog;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
@@ -64,6 +65,7 @@ final class RolloutReconciler {
     private final GatewayProbes gateways;
     private final RolloutObserver reporter;
     private final NewConfigMap config;
+    private final Lockout lockout;
     private RolloutGoal goal = new RolloutGoal.Hold();
     private RolloutAction settled;
     private volatile String doing = "reading";
@@ -72,6 +74,10 @@ final class RolloutReconciler {
     /** See {@link #PROVEN}. */
     private Duration provenUntil = Duration.ZERO;
 
+    /** Whether another release had locked the app in the state that the last decision was based on. */
+    private boolean lockedByOther;
+
+    private boolean hasWritten;
     private boolean closed;
     private boolean asked;
     private String answered = "";
@@ -83,7 +89,25 @@ final class RolloutReconciler {
      * @param config that the new version reads, if it comes with this release
      */
     record Setting(
-            ProcessContext engine, Executor serial, Consumer<RolloutEvent> listener, Optional<ConfigMap> config) {}
+            ProcessContext engine,
+            Executor serial,
+            Consumer<RolloutEvent> listener,
+            Optional<ConfigMap> config,
+            Lockout lockout) {}
+
+    /**
+     * The period in which another release has locked the app. This process then only watches, without the Lease:
+     * otherwise no process could resume or roll back that release, and the lock would never be removed.
+     */
+    interface Lockout {
+        boolean isActive();
+
+        /** Releases the Lease. */
+        void start();
+
+        /** Closes the reconciler. A new one is started after the Lease has been acquired again. */
+        void end();
+    }
 
     RolloutReconciler(RolloutContext place, LeaseKeeper lease, RolloutTerms terms, Setting setting) {
         ProcessContext engine = setting.engine();
@@ -94,6 +118,7 @@ final class RolloutReconciler {
         this.lease = lease;
         this.listener = setting.listener();
         this.config = new NewConfigMap(setting.config());
+        this.lockout = setting.lockout();
         this.backoff = new Backoff(engine.ids(), Duration.ofMillis(200), Duration.ofSeconds(30));
         this.contact = new ClusterReachability(scheduler, serial, listener);
         this.reporter = new RolloutObserver(terms, listener);
@@ -180,8 +205,16 @@ final class RolloutReconciler {
         return reporter.routed();
     }
 
+    /** Whether a write was sent, whatever its result. */
+    boolean hasWritten() {
+        return hasWritten;
+    }
+
     /** Stops reading and writing. */
     void close() {
+        if (closed) {
+            return;
+        }
         closed = true;
         cancel();
         contact.close();
@@ -212,7 +245,7 @@ final class RolloutReconciler {
         if (!eyes.synced()) {
             return;
         }
-        if (lease.lost()) {
+        if (lease.lost() && !lockout.isActive()) {
             settle(RolloutAction.Stop.takenOver(terms.app(), cluster.name(), lease.other()), true);
             return;
         }
@@ -221,6 +254,9 @@ final class RolloutReconciler {
 
     private RolloutAction decide(AppObjects objects, boolean live) {
         AppSnapshot seen = eyes.seen(objects, frame(live));
+        lockedByOther = seen.stable()
+                .filter(stable -> Workloads.isLockedByOther(stable, terms.release()))
+                .isPresent();
         gateways.note(seen.routes().probes());
         progress.note(seen, scheduler.elapsed());
         reporter.note(seen);
@@ -239,6 +275,20 @@ final class RolloutReconciler {
     }
 
     private void act(RolloutAction move, boolean live) {
+        if (lockedByOther == lockout.isActive()) {
+            carryOut(move, live);
+        } else if (!live) {
+            lookLive(Duration.ZERO);
+        } else if (lockedByOther) {
+            lockout.start();
+            carryOut(move, true);
+        } else {
+            resumed();
+            lockout.end();
+        }
+    }
+
+    private void carryOut(RolloutAction move, boolean live) {
         if (move instanceof Write write && refused.contains(write)) {
             contact.written();
             settle(refused.move(write, goal), live);
@@ -354,6 +404,7 @@ final class RolloutReconciler {
 
     private void write(Write write) {
         busy = true;
+        hasWritten = true;
         ActionWriter.send(cluster, write)
                 .thenAccept(answers -> serial.execute(() -> {
                     if (!closed) {

@@ -126,9 +126,12 @@ final class LockDecision {
             return view.goal() instanceof RolloutGoal.Hold
                     ? new Wait("its turn", Duration.ZERO)
                     : new Stop(
-                            "locked",
+                            Stop.LOCKED,
                             "deployment/" + view.terms().app() + " is in release " + holder
-                                    + ". Let that one end, or roll it back; then this one goes on");
+                                    + ", which was interrupted. Run that release again to finish it, or roll it back"
+                                    + " (grey rollback --app " + view.terms().namespace() + "/"
+                                    + view.terms().app()
+                                    + ", or on the page of its run)");
         }
         if (view.goal() instanceof RolloutGoal.Back) {
             int noted = Workloads.number(view.canary().orElseThrow(), ReleaseLabels.DESIRED, view.stableSpec());

@@ -33,7 +33,10 @@ public final class RolloutDecision {
         }
         RolloutView view = RolloutView.of(seen, goal, terms);
         if (!view.held()) {
-            return answering(view, LockDecision.next(view));
+            // A Deployment that another release has locked is never written.
+            return view.stableLabel(ReleaseLabels.RELEASE).isEmpty()
+                    ? answering(view, LockDecision.next(view))
+                    : LockDecision.next(view);
         }
         int epoch = Workloads.number(view.stable(), ReleaseLabels.EPOCH, 0);
         if (epoch != terms.epoch()) {

@@ -74,7 +74,8 @@ final class RunningRelease {
         this.records = new ClusterRecords(open, parts);
         this.turns = new ClusterTurns(spec, parts, open.places().values());
         this.silent = new UnreachableClusters(open, parts);
-        ClusterRollout.Inbox inbox = new ClusterRollout.Inbox(parts.serial(), this::heard);
+        ClusterRollout.Inbox inbox = new ClusterRollout.Inbox(
+                parts.serial(), this::heard, () -> rollouts.values().stream().anyMatch(ClusterRollout::holdsLease));
         open.places()
                 .forEach((name, place) -> rollouts.put(
                         name, new ClusterRollout(place, spec, release, open.plan(), parts.engine(), inbox)));
@@ -183,6 +184,13 @@ final class RunningRelease {
             over(stop.why(), Outcome.OPEN);
             return;
         }
+        if (news instanceof RolloutEvent.Settled settled
+                && settled.move() instanceof RolloutAction.Stop stop
+                && stop.code().equals(RolloutAction.Stop.LOCKED)
+                && hasChangedNothing()) {
+            refuse("cluster " + cluster + ": " + stop.why());
+            return;
+        }
         if (news instanceof RolloutEvent.Settled settled) {
             tracker.settled(cluster, settled);
             shifts.settled(cluster, settled);
@@ -226,14 +234,23 @@ final class RunningRelease {
      * later it pauses in that cluster.
      */
     private void occupied(String cluster, String words) {
-        if (open.attached() || rollouts.values().stream().anyMatch(ClusterRollout::driven)) {
-            heard(
-                    cluster,
-                    new RolloutEvent.Settled(rollouts.get(cluster).goal(), new RolloutAction.Stop("locked", words)));
+        if (hasChangedNothing()) {
+            refuse(words);
         } else {
-            tracker.state(tracker.state().untouched());
-            over(words, Outcome.REFUSED);
+            RolloutAction stop = new RolloutAction.Stop(RolloutAction.Stop.LOCKED, words);
+            heard(cluster, new RolloutEvent.Settled(rollouts.get(cluster).goal(), stop));
         }
+    }
+
+    private boolean hasChangedNothing() {
+        return !open.attached() && rollouts.values().stream().noneMatch(ClusterRollout::hasWritten);
+    }
+
+    private void refuse(String why) {
+        // Stop first, so that no cluster is locked while the records are flushed.
+        rollouts.values().forEach(ClusterRollout::detach);
+        tracker.state(tracker.state().untouched());
+        over(why, Outcome.REFUSED);
     }
 
     /** Ends the release here, because another process drives it or another release has replaced it. */

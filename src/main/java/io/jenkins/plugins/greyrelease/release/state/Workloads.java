@@ -98,6 +98,12 @@ public final class Workloads {
         return labels == null ? "" : labels.getOrDefault(key, "");
     }
 
+    /** Whether the stable Deployment has the lock label of a release other than this one. */
+    public static boolean isLockedByOther(Deployment stable, String release) {
+        String holder = label(stable, ReleaseLabels.RELEASE);
+        return !holder.isEmpty() && !holder.equals(release);
+    }
+
     /** A label's value as a number; {@code otherwise} if it is not there or not a number. */
     public static int number(Deployment deployment, String key, int otherwise) {
         String value = label(deployment, key);

@@ -135,7 +135,6 @@ final class NodeRig {
 
         final FakeHost host;
         TaskRunner runner;
-        ReleaseRun releaseRun;
 
         Client() {
             Scheduler scheduler = process.scheduler(time);
@@ -170,10 +169,7 @@ final class NodeRig {
         private CompletableFuture<StepOutcome> release(Map<String, Object> arguments) {
             return ReleaseRequest.of(StepCatalog.CANARY_BATCH, arguments)
                     .run(host, false)
-                    .thenCompose(run -> {
-                        releaseRun = run;
-                        return run.start();
-                    })
+                    .thenCompose(ReleaseRun::start)
                     .exceptionally(failure -> new StepOutcome(Status.of(failure), Causes.words(failure), Map.of()));
         }
 

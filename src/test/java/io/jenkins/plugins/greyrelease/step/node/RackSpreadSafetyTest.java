@@ -114,11 +114,6 @@ class RackSpreadSafetyTest {
         CompletableFuture<StepOutcome> killed = client.rackSpread(ZONE);
         rig.time.runUntil(() -> killed.isDone() || !client.process.alive(), Duration.ofHours(1));
         CompletableFuture<StepOutcome> last = client.process.alive() ? killed : rig.new Client().rackSpread(ZONE);
-        // A rival that lost the race to the killed release takes over its Lease and waits until a user aborts it.
-        if (!rig.time.runUntil(last::isDone, Duration.ofMinutes(30))
-                && rival.host.log.stream().anyMatch(line -> line.contains("Let that one end"))) {
-            rival.releaseRun.abort("a user");
-        }
         StepOutcome outcome = rig.await(last);
         rig.await(other);
         for (String cluster : NodeRig.CLUSTERS) {
