@@ -58,6 +58,8 @@ final class AliasLoader extends GroovyClassLoader {
 
     private final Set<String> imported = new TreeSet<>();
     private final Set<String> packages = new TreeSet<>();
+    private final Set<String> libraryPackages = new TreeSet<>();
+    private final Set<String> libraryClasses = new TreeSet<>();
     private boolean jenkins;
 
     AliasLoader(ClassLoader parent, CompilerConfiguration configuration) {
@@ -83,6 +85,23 @@ final class AliasLoader extends GroovyClassLoader {
     /** A script imports all of a package: then the compiler looks there for every name that it does not know. */
     void importedAll(String name) {
         packages.add(name);
+    }
+
+    /** A shared library has the source of this class. */
+    void addLibraryClass(String name) {
+        libraryClasses.add(name);
+        if (name.contains(".")) {
+            libraryPackages.add(name.substring(0, name.lastIndexOf('.') + 1));
+        }
+    }
+
+    /**
+     * Whether the name is that of a library's class, or in one of its packages. The compiler looks for every simple
+     * name in the package of the class that uses it, so an assumed class there would hide {@code String}, for example.
+     */
+    private boolean isOfLibrary(String name) {
+        return libraryClasses.contains(name.replaceFirst("^([A-Z]\\w*)[.$].*", "$1"))
+                || libraryPackages.contains(name.replaceFirst("(?<=\\.)[A-Z].*", ""));
     }
 
     /** Jenkins' own classes are never here, even where something is there to compile against. */
@@ -113,6 +132,11 @@ final class AliasLoader extends GroovyClassLoader {
         unit.setClassNodeResolver(new ClassNodeResolver() {
             @Override
             public LookupResult findClassNode(String name, CompilationUnit compilation) {
+                if (isOfLibrary(name)) {
+                    LookupResult source = super.findClassNode(name, compilation);
+                    // a library that is missing may use the same package
+                    return source == null && imported.contains(name) ? assumed(name) : source;
+                }
                 Class<?> alias = ALIASES.get(name);
                 if (alias != null) {
                     return new LookupResult(null, ClassHelper.make(alias));

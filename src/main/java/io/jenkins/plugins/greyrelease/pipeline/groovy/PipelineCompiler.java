@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.pipeline.groovy;
 
+import java.io.File;
+
 import com.cloudbees.groovy.cps.NonCPS;
 import groovy.lang.GroovyCodeSource;
 import groovy.lang.Script;
@@ -89,7 +91,11 @@ public final class PipelineCompiler {
         }
         try {
             FolderSearch.in(folder, f -> f.toString().endsWith(".groovy"))
-                    .forEach(f -> addSource(f, shownAs + "/" + folder.relativize(f)));
+                    .forEach(f -> {
+                        String path = folder.relativize(f).toString();
+                        addSource(f, shownAs + "/" + path);
+                        loader.addLibraryClass(path.replaceFirst("\\.groovy$", "").replace(File.separatorChar, '.'));
+                    });
         } catch (IOException e) {
             throw new UncheckedIOException("cannot list " + folder + ": " + e.getMessage(), e);
         }

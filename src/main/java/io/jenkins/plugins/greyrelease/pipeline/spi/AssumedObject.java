@@ -19,6 +19,18 @@ public final class AssumedObject extends AssumedValue {
 
     /** As above, for constants. */
     public static Object $static_propertyMissing(String property) {
-        return of(property);
+        return new StaticMember(property);
+    }
+
+    /** For a call of a static method that is missing, Groovy first looks for a property of that name and calls it. */
+    public static final class StaticMember extends AssumedValue {
+        private StaticMember(String name) {
+            super(name);
+        }
+
+        /** The result of the static method, whatever its arguments are. */
+        public Object call(Object... arguments) {
+            return of(this + "()");
+        }
     }
 }

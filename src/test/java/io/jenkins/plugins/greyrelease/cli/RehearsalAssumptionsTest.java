@@ -1,0 +1,50 @@
+package io.jenkins.plugins.greyrelease.cli;
+
+import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** A rehearsal names what it assumed, and its verdict does not claim more than it has shown. */
+class RehearsalAssumptionsTest {
+    @TempDir
+    private Path dir;
+
+    private Shell shell;
+
+    @BeforeEach
+    void shell() {
+        shell = new Shell(dir);
+    }
+
+    private int rehearse(String jenkinsfile, String... options) throws IOException {
+        return shell.rehearse(shell.file("Jenkinsfile", jenkinsfile), options);
+    }
+
+    private String passes(String jenkinsfile, String... options) throws IOException {
+        assertThat(rehearse(jenkinsfile, options)).as(() -> shell.out() + shell.err()).isEqualTo(ExitCodes.OK);
+        return shell.out();
+    }
+
+    @Test
+    void aLibraryClassIsUsedWhateverItsPackageIsCalled() throws IOException {
+        shell.file("lib/src/com/shop/jenkins/Notes.groovy", """
+            package com.shop.jenkins
+            class Notes {
+              enum Level { INFO }
+              static void post(script, String text) { script.echo(new Job().name() + new StringBuilder(text).reverse()) }
+            }""");
+        shell.file("lib/src/com/shop/jenkins/Job.groovy", "package com.shop.jenkins\nclass Job { def name() { 'job:' } }");
+        String call = "com.shop.jenkins.Notes.post(this, 'abc')";
+        String library = "--library=shop=" + dir.resolve("lib");
+
+        assertThat(passes("@Library('shop') _\n" + call, library)).contains("job:cba");
+        assertThat(passes("@Library('shop')\nimport com.shop.jenkins.Notes\nNotes.post(this, Notes.Level.INFO.name())", library))
+                .contains("job:OFNI");
+        assertThat(passes("@Library('shop') _\n" + call)).contains("the shared library 'shop' is not at hand");
+    }
+}
