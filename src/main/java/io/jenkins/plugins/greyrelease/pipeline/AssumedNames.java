@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.pipeline;
 
+import io.jenkins.plugins.greyrelease.pipeline.check.StepTypos;
+
 import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValue;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Assumption;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepAnswer;
@@ -57,7 +59,7 @@ final class AssumedNames {
         List<String> known = new ArrayList<>(engine.steps().names());
         known.addAll(declared);
         // ${x} without quotes calls $
-        return name.equals("$") || ProcessNames.misspelled(name, known).isPresent();
+        return name.equals("$") || StepTypos.meant(name, known).isPresent();
     }
 
     private static boolean isUpper(String name) {

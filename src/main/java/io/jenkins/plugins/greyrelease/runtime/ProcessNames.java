@@ -44,7 +44,7 @@ public final class ProcessNames {
     }
 
     /** Edits (insert, delete, replace, swap of neighbours) between both, letter case ignored. */
-    static int distance(String a, String b) {
+    public static int distance(String a, String b) {
         String x = a.toLowerCase(Locale.ROOT);
         String y = b.toLowerCase(Locale.ROOT);
         int[][] d = new int[x.length() + 1][y.length() + 1];

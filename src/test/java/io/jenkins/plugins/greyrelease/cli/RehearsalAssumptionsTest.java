@@ -1,5 +1,8 @@
 package io.jenkins.plugins.greyrelease.cli;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,5 +49,18 @@ class RehearsalAssumptionsTest {
         assertThat(passes("@Library('shop')\nimport com.shop.jenkins.Notes\nNotes.post(this, Notes.Level.INFO.name())", library))
                 .contains("job:OFNI");
         assertThat(passes("@Library('shop') _\n" + call)).contains("the shared library 'shop' is not at hand");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"canaryBatches,canaryBatch", "manualApprove,manualApproval", "bluegreens2,blueGreen", "rolback,rollback"})
+    void aTypoOfOneOfOurStepsIsRejected(String typo, String meant) throws IOException {
+        assertThat(rehearse("node { " + typo + " app: 'cart' }")).isEqualTo(ExitCodes.BAD_INPUT);
+        assertThat(shell.err()).contains("no step '" + typo + "'; did you mean '" + meant + "'?");
+    }
+
+    @Test
+    void stepsOfOtherPluginsWithSimilarNamesAreStillAssumed() throws IOException {
+        assertThat(passes("node { nodesByLabel label: 'x'; buildName 'y'; jiraComment body: 'z'; rollbackDb name: 'a' }"))
+                .contains("Flow only.");
     }
 }

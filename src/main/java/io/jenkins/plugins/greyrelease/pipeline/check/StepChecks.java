@@ -99,7 +99,7 @@ final class StepChecks extends CodeVisitorSupport {
 
     private Optional<String> unknown(String name, Set<String> known) {
         return steps.assumes()
-                ? ProcessNames.misspelled(name, known)
+                ? StepTypos.meant(name, known)
                         .filter(meant -> StepCatalog.named(meant).isPresent())
                         .map(meant -> "no step '" + name + "'; did you mean '" + meant + "'?")
                 : Optional.of("no step '" + name + "'"
