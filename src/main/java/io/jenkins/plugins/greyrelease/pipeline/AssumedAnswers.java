@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.pipeline;
 
+import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValues;
+
 import groovy.lang.GString;
 import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValue;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Assumption;
@@ -17,7 +19,7 @@ import java.util.function.Consumer;
  * Which values of a run rest on answers that nobody gave. A value is known by its identity, so each gets an object of
  * its own; what a script makes of it is followed as {@link PipelineInvoker} sees it.
  */
-final class AssumedAnswers {
+final class AssumedAnswers implements AssumedValues {
     private final Map<Object, Assumption> origins = new IdentityHashMap<>();
     private final Set<Assumption> decisive = new LinkedHashSet<>();
     private final Map<String, String> contrary;
@@ -46,6 +48,22 @@ final class AssumedAnswers {
             origins.put(own, origin);
         }
         return own;
+    }
+
+    @Override
+    public boolean isAssumed(Object value) {
+        return origin(value).isPresent();
+    }
+
+    @Override
+    public String text(Object value) {
+        String text = String.valueOf(value);
+        return origin(value).map(origin -> (String) from(origin, text)).orElse(text);
+    }
+
+    @Override
+    public boolean condition(Object value, boolean holds) {
+        return origin(value).map(origin -> decides(origin, holds)).orElse(holds);
     }
 
     /** Others may have the same object for the same text or number. */

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.pipeline;
 
+import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValues;
+
 import com.cloudbees.groovy.cps.Outcome;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Assumption;
 import io.jenkins.plugins.greyrelease.pipeline.spi.BodyResult;
@@ -156,6 +158,11 @@ final class StepRun implements StepContext {
     public boolean mayRelease(String namespace, String app) {
         return engine.releaseCalls()
                 .mayRelease(namespace, app, engine.libraries().names());
+    }
+
+    @Override
+    public AssumedValues values() {
+        return engine.assumedAnswers();
     }
 
     @Override

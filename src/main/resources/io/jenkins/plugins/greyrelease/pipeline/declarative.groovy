@@ -1,6 +1,7 @@
 // Runs the model of a Declarative Pipeline. Compiled like a Jenkinsfile, so that everything here may wait for steps.
 // The model is made by pipeline.check; closures in it are the user's code. The order of things is that of Jenkins' own
 // ModelInterpreter.groovy (plugin pipeline-model-definition).
+import io.jenkins.plugins.greyrelease.pipeline.check.Truth
 import io.jenkins.plugins.greyrelease.pipeline.spi.Interruption
 import io.jenkins.plugins.greyrelease.pipeline.spi.BuildResult
 import io.jenkins.plugins.greyrelease.pipeline.spi.UsageError
@@ -305,7 +306,7 @@ def met(Map c) {
     }
     def value = c.value.call()
     if (c.kind == 'expression') {
-        return value ? true : false
+        return Truth.of(value) ? true : false
     }
     return 'when condition'([kind: c.kind, text: c.text, value: value])
 }

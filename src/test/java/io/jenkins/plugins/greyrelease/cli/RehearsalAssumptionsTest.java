@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.cli;
 
+import org.junit.jupiter.params.provider.ValueSource;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -62,5 +64,33 @@ class RehearsalAssumptionsTest {
     void stepsOfOtherPluginsWithSimilarNamesAreStillAssumed() throws IOException {
         assertThat(passes("node { nodesByLabel label: 'x'; buildName 'y'; jiraComment body: 'z'; rollbackDb name: 'a' }"))
                 .contains("Flow only.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "expression { changes() =~ /api/ }",
+                "expression { changes() }",
+                "expression { true && changes() }",
+                "expression { changes() ? true : false }",
+                "expression { return !!changes() }",
+                "expression { if (changes() =~ /api/) { return true }; false }",
+                "equals expected: 'api', actual: changes()",
+                "environment name: 'CHANGES', value: 'api'"
+            })
+    void anAssumedOutputThatSkipsAStageIsNamed(String condition) throws IOException {
+        String log = passes("def changes() { sh(script: 'set -eu\\n./changes.sh', returnStdout: true).trim() }\n"
+                + "pipeline { agent any\n environment { CHANGES = \"${changes()}\" }\n"
+                + " stages { stage('Api') { when { " + condition + " }\n steps { echo 'built' } } } }");
+
+        assertThat(log).contains("skipped due to when conditional", "decided by what the rehearsal assumed: sh './changes.sh'");
+    }
+
+    @Test
+    void theVerdictQuotesTheLineThatChangesClusters() throws IOException {
+        String script = "#!/bin/bash\\nset -e\\n# kubectl delete ns old\\nmake\\nkubectl \\\\\\n  apply -k prod";
+        assertThat(passes("node { sh '" + script + "' }")).contains("only assumed: sh 'kubectl apply -k prod'");
+
+        assertThat(passes("node { sh 'kubectl get pods\\nset -e' }")).doesNotContain("what changes clusters");
     }
 }

@@ -1,6 +1,13 @@
 package io.jenkins.plugins.greyrelease.pipeline.check;
 
+import java.util.List;
+import org.codehaus.groovy.ast.stmt.ExpressionStatement;
+
 import org.codehaus.groovy.ast.ClassHelper;
+import org.codehaus.groovy.ast.expr.ElvisOperatorExpression;
+import org.codehaus.groovy.ast.expr.TernaryExpression;
+import org.codehaus.groovy.ast.stmt.ReturnStatement;
+import org.codehaus.groovy.syntax.Types;
 import org.codehaus.groovy.ast.CodeVisitorSupport;
 import org.codehaus.groovy.ast.expr.ArgumentListExpression;
 import org.codehaus.groovy.ast.expr.BinaryExpression;
@@ -37,18 +44,64 @@ public final class Truth extends CodeVisitorSupport {
         super.visitWhileLoop(loop);
     }
 
+    @Override
+    public void visitBinaryExpression(BinaryExpression binary) {
+        if (isLogical(binary)) {
+            binary.setLeftExpression(operand(binary.getLeftExpression()));
+            binary.setRightExpression(operand(binary.getRightExpression()));
+        } else if (binary.getOperation().getType() == Types.ASSIGN) {
+            binary.setRightExpression(value(binary.getRightExpression()));
+        }
+        super.visitBinaryExpression(binary);
+    }
+
+    @Override
+    public void visitReturnStatement(ReturnStatement statement) {
+        statement.setExpression(value(statement.getExpression()));
+        super.visitReturnStatement(statement);
+    }
+
+    @Override
+    public void visitExpressionStatement(ExpressionStatement statement) {
+        statement.setExpression(value(statement.getExpression()));
+        super.visitExpressionStatement(statement);
+    }
+
+    private static boolean isLogical(Expression expression) {
+        return expression instanceof BinaryExpression binary
+                && List.of(Types.LOGICAL_AND, Types.LOGICAL_OR)
+                        .contains(binary.getOperation().getType());
+    }
+
     private static BooleanExpression seen(BooleanExpression condition) {
-        Expression value = condition.getExpression();
+        return located(new BooleanExpression(operand(condition.getExpression())), condition);
+    }
+
+    /** An expression whose value is kept: only {@code !x} and {@code x ? a : b} have a condition inside. */
+    private static Expression value(Expression expression) {
+        if (expression instanceof TernaryExpression choice && !(choice instanceof ElvisOperatorExpression)) {
+            return located(
+                    new TernaryExpression(
+                            seen(choice.getBooleanExpression()),
+                            value(choice.getTrueExpression()),
+                            value(choice.getFalseExpression())),
+                    choice);
+        }
+        return expression instanceof NotExpression ? operand(expression) : expression;
+    }
+
+    /** An expression of which only the truth counts. */
+    private static Expression operand(Expression value) {
         if (value instanceof NotExpression not) {
-            BooleanExpression inner = seen(new BooleanExpression(not.getExpression()));
-            return located(new BooleanExpression(located(new NotExpression(inner.getExpression()), not)), condition);
+            return located(new NotExpression(operand(not.getExpression())), not);
         }
-        if (value instanceof BinaryExpression || value instanceof BooleanExpression) {
-            return condition;
+        if (isLogical(value) || value instanceof BooleanExpression) {
+            return value;
         }
-        MethodCallExpression call = new MethodCallExpression(
-                new ClassExpression(ClassHelper.make(Truth.class)), "of", new ArgumentListExpression(value));
-        return located(new BooleanExpression(located(call, value)), condition);
+        return located(
+                new MethodCallExpression(
+                        new ClassExpression(ClassHelper.make(Truth.class)), "of", new ArgumentListExpression(value)),
+                value);
     }
 
     private static <T extends Expression> T located(T made, Expression at) {

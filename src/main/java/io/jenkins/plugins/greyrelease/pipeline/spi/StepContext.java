@@ -31,6 +31,9 @@ public interface StepContext {
     /** Whether the Jenkinsfile, or code that it uses, has a step that may release this app, reached or not. */
     boolean mayRelease(String namespace, String app);
 
+    /** Which values come from assumed answers. */
+    AssumedValues values();
+
     /** Time and execution. */
     Scheduler scheduler();
 

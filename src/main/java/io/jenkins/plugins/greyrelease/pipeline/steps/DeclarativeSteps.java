@@ -81,7 +81,7 @@ final class DeclarativeSteps {
             CredentialSteps.assume(context, id);
             known.putAll(CredentialSteps.environment(name, id));
         } else {
-            known.put(name, String.valueOf(value));
+            known.put(name, context.values().text(value));
         }
     }
 

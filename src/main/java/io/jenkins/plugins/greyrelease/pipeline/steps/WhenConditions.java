@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.pipeline.steps;
 
+import java.util.ArrayList;
+
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepAnswer;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import java.nio.file.FileSystems;
@@ -27,10 +29,15 @@ final class WhenConditions {
             case "buildingTag" -> env.containsKey("TAG_NAME");
             case "changeRequest" -> env.containsKey("CHANGE_ID");
             case "isRestartedRun" -> false;
-            case "environment" -> variable((Map<?, ?>) value, env);
-            case "equals" -> Objects.equals(((Map<?, ?>) value).get("expected"), ((Map<?, ?>) value).get("actual"));
+            case "environment" -> context.values().condition(env.get(source.orElseThrow()), variable((Map<?, ?>) value, env));
+            case "equals" -> equal(context, (Map<?, ?>) value);
             default -> answered(context, args);
         };
+    }
+
+    private static boolean equal(StepContext context, Map<?, ?> sides) {
+        return context.values()
+                .condition(new ArrayList<>(sides.values()), Objects.equals(sides.get("expected"), sides.get("actual")));
     }
 
     /** The variable that a condition looks at, and that only some jobs have. */

@@ -1,5 +1,8 @@
 package io.jenkins.plugins.greyrelease.rehearsal.trace;
 
+import java.util.Optional;
+import java.util.stream.Stream;
+
 import io.jenkins.plugins.greyrelease.pipeline.check.HiddenCalls;
 import java.time.Duration;
 import java.util.Set;
@@ -53,12 +56,24 @@ public record AssumedAnswer(
     /** Whether it stands for a change of a real cluster. */
     boolean deploys() {
         return assumedWork()
-                && (DEPLOYING.contains(step) || DEPLOYMENT.matcher(text).find());
+                && (DEPLOYING.contains(step) || deployingLine().isPresent());
     }
 
-    /** The call in short, with its place. */
+    private Optional<String> deployingLine() {
+        return commands().filter(line -> DEPLOYMENT.matcher(line).find()).findFirst();
+    }
+
+    /** The lines of a script that do something: continued lines are joined, comments and shell options left out. */
+    private Stream<String> commands() {
+        return text.replaceAll("\\s*\\\\\\R\\s*", " ")
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.matches("|#.*|set( +([-+]\\w+|pipefail|errexit|nounset))+;?"));
+    }
+
+    /** The call in short, with its place; of a script, the line that changes clusters, or else its first command. */
     String call() {
-        String line = text.strip().lines().findFirst().orElse("");
+        String line = deployingLine().or(() -> commands().findFirst()).orElse("");
         String shown = line.length() > LONGEST ? line.substring(0, LONGEST) + "…" : line;
         return step + " '" + shown + "'" + (position.isEmpty() ? "" : " (" + position + ")");
     }
