@@ -56,8 +56,7 @@ final class AssumedAnswers implements AssumedValues {
     }
 
     @Override
-    public String text(Object value) {
-        String text = String.valueOf(value);
+    public String derive(Object value, String text) {
         return origin(value).map(origin -> (String) from(origin, text)).orElse(text);
     }
 

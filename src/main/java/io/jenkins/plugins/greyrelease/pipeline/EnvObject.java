@@ -20,11 +20,11 @@ final class EnvObject extends GroovyObjectSupport {
     @Override
     public Object getProperty(String name) {
         String value = engine.env().get(name);
-        return value == null ? engine.names().unset("env", name) : value;
+        return value == null && !engine.isRemoved(name) ? engine.names().unset("env", name) : value;
     }
 
     @Override
     public void setProperty(String name, Object value) {
-        engine.build().variables().put(name, String.valueOf(value));
+        engine.build().assign(name, engine.assumedAnswers().text(value));
     }
 }

@@ -141,7 +141,7 @@ final class PipelineEngine implements PipelineRun {
 
     /** What a name stands for that is nowhere here. */
     Object missing(String name, MissingPropertyException why) {
-        if (!steps.assumes()) {
+        if (!steps.assumes() || isRemoved(name)) {
             throw why;
         }
         return names.value(name).orElseThrow(() -> names.meant(name)
@@ -194,8 +194,16 @@ final class PipelineEngine implements PipelineRun {
 
     /** The environment where the script is now. */
     Map<String, String> env() {
-        StepScope scope = current == null ? StepScope.TOP : current.scope();
-        return scope.environment(build.variables());
+        return scope().environment(build.variables());
+    }
+
+    /** Whether a block around the script's position has removed this variable, so that the job cannot have set it. */
+    boolean isRemoved(String variable) {
+        return scope().removed().contains(variable);
+    }
+
+    private StepScope scope() {
+        return current == null ? StepScope.TOP : current.scope();
     }
 
     StepBody body(Closure<?> closure) {

@@ -1,5 +1,8 @@
 package io.jenkins.plugins.greyrelease.pipeline;
 
+import groovy.lang.GString;
+import java.util.Arrays;
+
 import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValues;
 
 import com.cloudbees.groovy.cps.Outcome;
@@ -88,7 +91,7 @@ final class StepRun implements StepContext {
     private Arguments read() {
         String label = "";
         try {
-            Arguments arguments = Arguments.read(spec(), call.arguments(), takesAny(), engine::body);
+            Arguments arguments = Arguments.read(spec(), traced(call.arguments()), takesAny(), engine::body);
             label = label(arguments.named());
             return arguments;
         } catch (CallMistake.BadArguments e) {
@@ -99,6 +102,17 @@ final class StepRun implements StepContext {
         } finally {
             engine.listener().stepStarted(id, parentId(), spec().name(), label, position);
         }
+    }
+
+    /** Converts the GStrings in a list, such as that of {@code withEnv}, without losing what they were made from. */
+    private Object[] traced(Object[] arguments) {
+        return Arrays.stream(arguments)
+                .map(argument -> argument instanceof List<?> list && list.stream().anyMatch(values()::isAssumed)
+                        ? list.stream()
+                                .map(item -> item instanceof GString ? values().text(item) : item)
+                                .toList()
+                        : argument)
+                .toArray();
     }
 
     /** Jenkins ignores parameters that its steps do not have; ours refuse them. */

@@ -175,7 +175,7 @@ class ScriptedPipelineTest {
                         + "withEnv(['B=b${A}', 'PATH+X=/x']) { echo \"$A $B ${env.B} ${env.PATH}\" }\n"
                         + "echo \"${env.B}\"");
 
-        assertThat(r.log).startsWith("a ba ba /x", "null");
+        assertThat(r.log).startsWith("a b${A} b${A} /x", "null");
     }
 
     @Test

@@ -75,7 +75,14 @@ final class ShellRun {
             builder.redirectErrorStream(true)
                     .redirectOutput(folder.resolve("log").toFile());
         }
-        builder.environment().putAll(context.env());
+        context.env().forEach((name, value) -> {
+            // Jenkins passes no empty variable to a process.
+            if (value.isEmpty()) {
+                builder.environment().remove(name);
+            } else {
+                builder.environment().put(name, value);
+            }
+        });
         return new ShellRun(wanted, context, folder, builder.start(), whenEnded);
     }
 

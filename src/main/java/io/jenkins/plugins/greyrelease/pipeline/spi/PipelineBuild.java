@@ -13,7 +13,8 @@ import java.util.function.Supplier;
 /** The build as a whole: what {@code currentBuild} shows and {@code env} changes. On the scheduler's thread. */
 public final class PipelineBuild {
 
-    private final Map<String, String> variables = new LinkedHashMap<>();
+    private final Map<String, String> variables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, String> assigned = new TreeMap<>();
     private final Map<String, Object> parameters = new LinkedHashMap<>();
     private final Map<String, Workspace> stashes = new TreeMap<>();
     private final Map<Class<?>, Object> shared = new LinkedHashMap<>();
@@ -36,9 +37,18 @@ public final class PipelineBuild {
         this.previous = previous;
     }
 
-    /** The variables that hold everywhere; {@code env.X = …} changes them. */
+    /** The variables that hold everywhere; names ignore case. */
     public Map<String, String> variables() {
         return variables;
+    }
+
+    /**
+     * Carries out {@code env.NAME = value}. Jenkins stores assignments by their exact spelling and applies them in
+     * alphabetical order, so {@code env.tag} wins over {@code env.TAG}, whichever was assigned last.
+     */
+    public void assign(String name, String value) {
+        assigned.put(name, value);
+        variables.putAll(assigned);
     }
 
     /** The build parameters; also variables. */

@@ -1,5 +1,11 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
+import java.util.HashMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,33 +13,77 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What holds inside a block.
+ * What holds inside a block. Variables follow the rules of Jenkins' {@code hudson.EnvVars}: names ignore case and keep
+ * their first spelling, and values are never expanded.
  *
- * @param layers environment changes from the outermost to the innermost; a name {@code X+ANY} puts its value before
- *     X's
+ * @param agentVariables those of the agent, which every other variable overrides
+ * @param changes to the environment, from the outermost block to the innermost
  * @param directory relative to the workspace, empty at its root
  * @param node the agent's name, if any
  */
-public record StepScope(List<Map<String, String>> layers, String directory, Optional<String> node) {
+public record StepScope(
+        Map<String, String> agentVariables, List<Change> changes, String directory, Optional<String> node) {
 
     /** The top of a Jenkinsfile: no agent. */
-    public static final StepScope TOP = new StepScope(List.of(), "", Optional.empty());
+    public static final StepScope TOP = new StepScope(Map.of(), List.of(), "", Optional.empty());
 
-    /** With more variables; values may refer to others as <code>${NAME}</code>. */
+    /**
+     * A change of one variable.
+     *
+     * @param name {@code X+ANY} puts the value in front of X's
+     * @param value empty: the variable is removed
+     */
+    public record Change(String name, Optional<String> value) {
+
+        private void applyTo(Map<String, String> all) {
+            int plus = name.indexOf('+');
+            if (value.isEmpty()) {
+                all.remove(name);
+            } else if (plus > 0) {
+                all.merge(name.substring(0, plus), value.get(), (old, first) -> first + ":" + old);
+            } else {
+                all.put(name, value.get());
+            }
+        }
+    }
+
+    /** With more variables; an empty value removes its variable. */
     public StepScope with(Map<String, String> variables) {
-        List<Map<String, String>> more = new ArrayList<>(layers);
-        more.add(new LinkedHashMap<>(variables));
-        return new StepScope(List.copyOf(more), directory, node);
+        return with(variables, value -> false);
+    }
+
+    /** The same, but empty values that match {@code keep} are set. */
+    public StepScope with(Map<String, String> variables, Predicate<String> keep) {
+        List<Change> more = new ArrayList<>(changes);
+        // Jenkins applies them in the order of a HashMap, which decides the order of several PATH+X entries.
+        Map<String, String> ordered = new HashMap<>();
+        ordered.putAll(variables);
+        ordered.forEach((name, value) ->
+                more.add(new Change(name, Optional.of(value).filter(text -> !text.isEmpty() || keep.test(text)))));
+        return new StepScope(agentVariables, List.copyOf(more), directory, node);
+    }
+
+    /** The names of the variables that a block around this one has removed; the set ignores case. */
+    public Set<String> removed() {
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (Change change : changes) {
+            if (change.value().isEmpty()) {
+                names.add(change.name());
+            } else {
+                names.remove(change.name());
+            }
+        }
+        return names;
     }
 
     /** In another directory, relative to the workspace. */
     public StepScope in(String newDirectory) {
-        return new StepScope(layers, newDirectory, node);
+        return new StepScope(agentVariables, changes, newDirectory, node);
     }
 
-    /** On an agent. */
-    public StepScope on(String newNode) {
-        return new StepScope(layers, "", Optional.of(newNode));
+    /** On an agent that has these variables. */
+    public StepScope on(String newNode, Map<String, String> variables) {
+        return new StepScope(Map.copyOf(variables), changes, "", Optional.of(newNode));
     }
 
     /**
@@ -42,21 +92,10 @@ public record StepScope(List<Map<String, String>> layers, String directory, Opti
      * @param base the build's own variables
      */
     public Map<String, String> environment(Map<String, String> base) {
-        Map<String, String> all = new LinkedHashMap<>(base);
-        layers.forEach(layer -> layer.forEach((name, value) -> put(all, name, expand(value, all))));
+        Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        all.putAll(agentVariables);
+        all.putAll(base);
+        changes.forEach(change -> change.applyTo(all));
         return all;
-    }
-
-    private static void put(Map<String, String> all, String name, String value) {
-        int plus = name.indexOf('+');
-        if (plus < 0) {
-            all.put(name, value);
-        } else {
-            all.merge(name.substring(0, plus), value, (old, first) -> first + ":" + old);
-        }
-    }
-
-    private static String expand(String value, Map<String, String> known) {
-        return Variables.expand(value, known);
     }
 }

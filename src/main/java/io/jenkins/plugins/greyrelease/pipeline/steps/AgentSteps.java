@@ -84,18 +84,14 @@ final class AgentSteps {
         String name = label.isBlank() ? "built-in" : label;
         Map<String, String> variables = new LinkedHashMap<>();
         if (!context.build().workspace().isReal()) {
-            OF_A_SHELL.forEach((variable, value) -> {
-                if (!context.build().variables().containsKey(variable)) {
-                    variables.put(variable, value);
-                }
-            });
+            variables.putAll(OF_A_SHELL);
         }
         variables.put("NODE_NAME", name);
         variables.put("NODE_LABELS", name);
         variables.put("EXECUTOR_NUMBER", "0");
         variables.put("WORKSPACE", context.build().workspace().root());
         variables.put("WORKSPACE_TMP", context.build().workspace().root() + "@tmp");
-        Bodies.once(context, args.body(), context.scope().on(name).with(variables));
+        Bodies.once(context, args.body(), context.scope().on(name, variables));
     }
 
     private static void dockerNode(StepContext context, CallArguments args) {

@@ -68,7 +68,7 @@ record AssumedStep(CallSpec spec, BiFunction<StepContext, CallArguments, Object>
             Bodies.once(
                     context,
                     args.body(),
-                    mayHaveAgent ? context.scope().on("agent of " + spec.name()) : context.scope());
+                    mayHaveAgent ? context.scope().on("agent of " + spec.name(), Map.of()) : context.scope());
         } else {
             context.succeed(returned(answer, value.apply(context, args)));
         }

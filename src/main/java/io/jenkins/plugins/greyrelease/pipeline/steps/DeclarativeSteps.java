@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.pipeline.steps;
 
+import java.util.TreeMap;
+
 import static io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec.step;
 
 import io.jenkins.plugins.greyrelease.pipeline.check.HiddenCalls;
@@ -59,11 +61,15 @@ final class DeclarativeSteps {
             CallArguments args,
             Iterator<Map.Entry<String, Object>> rest,
             Map<String, String> known) {
-        StepScope scope = context.scope().with(known);
         if (!rest.hasNext()) {
-            Bodies.once(context, args.body(), scope);
+            // An output that was only assumed to be empty has a value in Jenkins, so its variable is set.
+            Bodies.once(context, args.body(), context.scope().with(known, context.values()::isAssumed));
             return;
         }
+        // Values refer to each other's definitions, also to empty ones, which steps do not get as variables.
+        Map<String, String> empty = new TreeMap<>();
+        context.scope().removed().forEach(name -> empty.put(name, ""));
+        StepScope scope = context.scope().with(empty, value -> true).with(known, value -> true);
         Map.Entry<String, Object> next = rest.next();
         context.run((StepBody) next.getValue(), scope, "", result -> {
             if (result.failure().isPresent()) {

@@ -73,8 +73,9 @@ final class FlowSteps {
             if (equals < 1) {
                 throw new StepFailure("withEnv wants a list of 'NAME=value', got '" + text + "'");
             }
-            layer.put(text.substring(0, equals), text.substring(equals + 1));
+            layer.put(text.substring(0, equals), context.values().derive(override, text.substring(equals + 1)));
         }
-        Bodies.once(context, args.body(), context.scope().with(layer));
+        // An output that was only assumed to be empty has a value in Jenkins, so its variable is set.
+        Bodies.once(context, args.body(), context.scope().with(layer, context.values()::isAssumed));
     }
 }

@@ -15,9 +15,9 @@ class SpiTest {
                 StepScope.TOP.with(Map.of("A", "1", "PATH+X", "/x")).with(Map.of("A", "${A}2", "B", "$A-$NONE"));
 
         assertThat(scope.environment(Map.of("PATH", "/bin")))
-                .containsEntry("A", "12")
+                .containsEntry("A", "${A}2")
                 .containsEntry("PATH", "/x:/bin")
-                .hasEntrySatisfying("B", b -> assertThat(b).endsWith("-$NONE"));
+                .containsEntry("B", "$A-$NONE");
     }
 
     @Test
