@@ -91,7 +91,7 @@ final class RehearseCommand implements Callable<Integer> {
     /** See {@link ExitCodes}. */
     static int exitCode(RehearsalResult result) {
         return switch (result.trace().verdict()) {
-            case REHEARSED, FLOW_ONLY, DONE -> ExitCodes.OK;
+            case REHEARSED, FLOW_ONLY, NOTHING_RELEASED, DONE -> ExitCodes.OK;
             case FAILED -> ExitCodes.FAILED;
             case REFUSED -> ExitCodes.BAD_INPUT;
             case OPEN -> ExitCodes.OPEN;

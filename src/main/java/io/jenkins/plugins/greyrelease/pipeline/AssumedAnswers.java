@@ -1,9 +1,8 @@
 package io.jenkins.plugins.greyrelease.pipeline;
 
-import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValues;
-
 import groovy.lang.GString;
 import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValue;
+import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValues;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Assumption;
 import java.util.Arrays;
 import java.util.Collection;

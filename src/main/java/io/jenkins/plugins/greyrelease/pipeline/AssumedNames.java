@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.pipeline;
 
 import io.jenkins.plugins.greyrelease.pipeline.check.StepTypos;
-
 import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValue;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Assumption;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepAnswer;

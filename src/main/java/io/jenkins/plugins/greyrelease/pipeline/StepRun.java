@@ -1,22 +1,21 @@
 package io.jenkins.plugins.greyrelease.pipeline;
 
-import groovy.lang.GString;
-import java.util.Arrays;
-
-import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValues;
-
 import com.cloudbees.groovy.cps.Outcome;
+import groovy.lang.GString;
+import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValues;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Assumption;
 import io.jenkins.plugins.greyrelease.pipeline.spi.BodyResult;
 import io.jenkins.plugins.greyrelease.pipeline.spi.BodyRun;
 import io.jenkins.plugins.greyrelease.pipeline.spi.BuildResult;
 import io.jenkins.plugins.greyrelease.pipeline.spi.CallMistake;
 import io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec;
+import io.jenkins.plugins.greyrelease.pipeline.spi.CommandFiles;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Evidence;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Interruption;
 import io.jenkins.plugins.greyrelease.pipeline.spi.PipelineBuild;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Position;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepAnswer;
+import io.jenkins.plugins.greyrelease.pipeline.spi.StepAnswers;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
@@ -26,6 +25,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.UsageError;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -107,11 +107,12 @@ final class StepRun implements StepContext {
     /** Converts the GStrings in a list, such as that of {@code withEnv}, without losing what they were made from. */
     private Object[] traced(Object[] arguments) {
         return Arrays.stream(arguments)
-                .map(argument -> argument instanceof List<?> list && list.stream().anyMatch(values()::isAssumed)
-                        ? list.stream()
-                                .map(item -> item instanceof GString ? values().text(item) : item)
-                                .toList()
-                        : argument)
+                .map(argument ->
+                        argument instanceof List<?> list && list.stream().anyMatch(values()::isAssumed)
+                                ? list.stream()
+                                        .map(item -> item instanceof GString ? values().text(item) : item)
+                                        .toList()
+                                : argument)
                 .toArray();
     }
 
@@ -172,6 +173,17 @@ final class StepRun implements StepContext {
     public boolean mayRelease(String namespace, String app) {
         return engine.releaseCalls()
                 .mayRelease(namespace, app, engine.libraries().names());
+    }
+
+    @Override
+    public StepAnswers answers() {
+        // In a real run, asking for an answer is an error.
+        return engine.steps().assumes() ? engine.answers() : StepAnswers.NONE;
+    }
+
+    @Override
+    public void assumption(String kind, String text) {
+        engine.listener().assumed(new Assumption(id, kind, text, position, StepAnswer.ASSUMED));
     }
 
     @Override
@@ -337,6 +349,7 @@ final class StepRun implements StepContext {
         if (spec().evidence() != Evidence.FLOW) {
             // a step that only looks makes no files
             build().answered(text);
+            CommandFiles.of(this).answered(this, spec().name(), text);
         }
         Assumption given = new Assumption(id, spec().name(), text, position, answer);
         assumption = answer.assumed() ? given : null;

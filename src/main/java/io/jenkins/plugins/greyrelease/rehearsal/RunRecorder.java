@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.Assumption;
 import io.jenkins.plugins.greyrelease.pipeline.spi.PipelineListener;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Position;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepStatus;
+import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
 import io.jenkins.plugins.greyrelease.rehearsal.invariants.Violations;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.AssumedAnswer;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.CheckRun;
@@ -158,8 +159,12 @@ final class RunRecorder implements PipelineListener {
         String output = assumption.answer().output();
         AssumedAnswer answer = answer(
                 assumption,
-                "exit code " + assumption.answer().exitCode()
-                        + (output.isEmpty() ? ", no output" : ", " + output.length() + " characters of output"));
+                assumption.step().equals(WrittenFile.ASSUMPTION)
+                        ? "not run"
+                        : "exit code " + assumption.answer().exitCode()
+                                + (output.isEmpty()
+                                        ? ", no output"
+                                        : ", " + output.length() + " characters of output"));
         answers.put(assumption, answer);
         trace.assumption(answer);
     }

@@ -59,5 +59,8 @@ public record ReleaseResult(
      * @param pods serving the version it ended on
      * @param reason in words; empty if there is nothing to say
      */
-    public record ClusterResult(String cluster, Ended ended, int pods, String reason) {}
+    public record ClusterResult(String cluster, Ended ended, int pods, String reason) {
+        /** The reason for a cluster that the release did not have to change. */
+        public static final String RAN_ALREADY = "the new version ran already";
+    }
 }

@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.pipeline;
 
-import io.jenkins.plugins.greyrelease.pipeline.spi.BuildResult;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jenkins.plugins.greyrelease.pipeline.spi.BuildResult;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The rules of {@code hudson.EnvVars}. Where nothing is assumed, the expected values are those of Jenkins 2.516. */
@@ -22,8 +22,7 @@ class EnvironmentRulesTest {
             echo "${env.TAG} ${tag}"
             withEnv(['TAG=inner']) { echo env.tag }
             env.TAG = 'two'
-            echo env.TAG"""))
-                .startsWith("one one", "inner", "one");
+            echo env.TAG""")).startsWith("one one", "inner", "one");
     }
 
     @Test
@@ -35,8 +34,7 @@ class EnvironmentRulesTest {
               echo "${env.TAG} [${env.EMPTY}]"
               try { echo TAG } catch (MissingPropertyException e) { echo 'missing' }
               echo "${env.getEnvironment().containsKey('LIST')}"
-            }"""))
-                .startsWith("null []", "missing", "false");
+            }""")).startsWith("null []", "missing", "false");
     }
 
     @Test
@@ -46,16 +44,14 @@ class EnvironmentRulesTest {
               withEnv(['list+ZED=z', 'LIST+MAVEN=m', 'LIST+JDK=j', '+X=$LIST']) {
                 echo "${env.LIST} ${env.getProperty('+X')}"
               }
-            }"""))
-                .startsWith("z:m:j:a $LIST");
+            }""")).startsWith("z:m:j:a $LIST");
     }
 
     @Test
     void thePipelinesVariablesOverrideThoseOfTheAgent() {
         assertThat(log("""
             withEnv(['HOME=/outer']) { node { echo env.HOME } }
-            node { env.PATH = "/x:${env.PATH}"; echo env.PATH.take(7) }"""))
-                .containsSubsequence("/outer", "/x:/usr");
+            node { env.PATH = "/x:${env.PATH}"; echo env.PATH.take(7) }""")).containsSubsequence("/outer", "/x:/usr");
     }
 
     @Test
@@ -70,8 +66,7 @@ class EnvironmentRulesTest {
               }
               stages { stage('s') {
                 environment { a = "lower${E}" }
-                steps { echo "${env.B}|${env.E}|${env.A}|${env.F}" } } } }"""))
-                .contains("single $A|null|lower|f");
+                steps { echo "${env.B}|${env.E}|${env.A}|${env.F}" } } } }""")).contains("single $A|null|lower|f");
     }
 
     @Test
@@ -81,7 +76,6 @@ class EnvironmentRulesTest {
               environment { A = "${sh(script: 'git describe', returnStdout: true)}" }
               stages { stage('s') { steps { script {
                 def out = sh(script: 'date', returnStdout: true).trim()
-                withEnv(["B=${out}", 'C=' + out]) { echo "[$A$B$C]" } } } } } }"""))
-                .contains("[]");
+                withEnv(["B=${out}", 'C=' + out]) { echo "[$A$B$C]" } } } } } }""")).contains("[]");
     }
 }

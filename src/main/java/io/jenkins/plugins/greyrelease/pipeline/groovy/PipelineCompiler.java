@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.pipeline.groovy;
 
-import java.io.File;
-
 import com.cloudbees.groovy.cps.NonCPS;
 import groovy.lang.GroovyCodeSource;
 import groovy.lang.Script;
@@ -9,6 +7,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.Position;
 import io.jenkins.plugins.greyrelease.pipeline.spi.UsageError;
 import io.jenkins.plugins.greyrelease.runtime.FolderSearch;
 import io.jenkins.plugins.greyrelease.runtime.TextDecoder;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -90,12 +89,11 @@ public final class PipelineCompiler {
             return;
         }
         try {
-            FolderSearch.in(folder, f -> f.toString().endsWith(".groovy"))
-                    .forEach(f -> {
-                        String path = folder.relativize(f).toString();
-                        addSource(f, shownAs + "/" + path);
-                        loader.addLibraryClass(path.replaceFirst("\\.groovy$", "").replace(File.separatorChar, '.'));
-                    });
+            FolderSearch.in(folder, f -> f.toString().endsWith(".groovy")).forEach(f -> {
+                String path = folder.relativize(f).toString();
+                addSource(f, shownAs + "/" + path);
+                loader.addLibraryClass(path.replaceFirst("\\.groovy$", "").replace(File.separatorChar, '.'));
+            });
         } catch (IOException e) {
             throw new UncheckedIOException("cannot list " + folder + ": " + e.getMessage(), e);
         }

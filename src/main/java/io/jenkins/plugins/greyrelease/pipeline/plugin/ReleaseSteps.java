@@ -45,7 +45,7 @@ final class ReleaseSteps {
         @Override
         void start(StepContext context, Map<String, Object> given, StepHost host) {
             context.checksNothing();
-            ReleaseRequest request = ReleaseRequest.of(step, given);
+            ReleaseRequest request = ReleaseRequest.of(step, UnknownFiles.replaced(context, step, given));
             request.run(host, host.hasBlock())
                     .whenCompleteAsync(
                             (run, failure) -> {

@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
+import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
@@ -212,14 +213,16 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
 
     @Override
     public CompletableFuture<String> readFile(String path) {
-        String file = Workspace.resolve(context.scope().directory(), path);
+        WrittenFile file = new WrittenFile(context, path);
+        String advice = file.hasWriter()
+                ? "; a rehearsal does not run the command that writes it. Give its content in rehearsal.yaml, as the"
+                        + " output of an answer for the step readFile"
+                : "";
         try {
-            return context.build()
-                    .workspace()
-                    .read(file)
+            return file.read()
                     .map(CompletableFuture::completedFuture)
                     .orElseGet(() -> CompletableFuture.failedFuture(
-                            new RefusedException("there is no file '" + path + "' in the workspace")));
+                            new RefusedException("there is no file '" + path + "' in the workspace" + advice)));
         } catch (StepFailure unreadable) {
             return CompletableFuture.failedFuture(new RefusedException(unreadable.getMessage()));
         }
@@ -234,6 +237,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     @Override
     public CompletableFuture<ConfigFiles> readConfig(String path) {
         String file = Workspace.resolve(context.scope().directory(), path);
+        new WrittenFile(context, path).assumeUnchanged();
         Map<String, byte[]> files = context.build().workspace().files(file, ConfigFiles.BIGGEST + 1);
         if (files.isEmpty() && !context.build().workspace().exists(file)) {
             return CompletableFuture.failedFuture(

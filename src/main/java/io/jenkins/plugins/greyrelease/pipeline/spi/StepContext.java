@@ -31,6 +31,12 @@ public interface StepContext {
     /** Whether the Jenkinsfile, or code that it uses, has a step that may release this app, reached or not. */
     boolean mayRelease(String namespace, String app);
 
+    /** The answers for outside effects. Unlike {@link #answer}, looking one up reports nothing. */
+    StepAnswers answers();
+
+    /** Reports an assumption of this kind that is not about the step's own outcome. */
+    void assumption(String kind, String text);
+
     /** Which values come from assumed answers. */
     AssumedValues values();
 

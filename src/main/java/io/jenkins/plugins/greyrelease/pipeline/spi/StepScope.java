@@ -1,16 +1,14 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * What holds inside a block. Variables follow the rules of Jenkins' {@code hudson.EnvVars}: names ignore case and keep

@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.pipeline.steps;
 
-import java.util.TreeMap;
-
 import static io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec.step;
 
 import io.jenkins.plugins.greyrelease.pipeline.check.HiddenCalls;
@@ -16,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Steps behind sections of a Declarative Pipeline; see {@link HiddenCalls}. */
 final class DeclarativeSteps {

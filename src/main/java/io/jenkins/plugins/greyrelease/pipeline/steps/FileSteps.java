@@ -4,11 +4,14 @@ import static io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec.step;
 
 import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValue;
 import io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec.Type;
+import io.jenkins.plugins.greyrelease.pipeline.spi.CommandFiles;
 import io.jenkins.plugins.greyrelease.pipeline.spi.GlobPattern;
+import io.jenkins.plugins.greyrelease.pipeline.spi.StepAnswer;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepHandler;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
+import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,10 +89,12 @@ final class FileSteps {
      * assumed to be empty.
      */
     static String read(StepContext context, String file) {
-        Optional<String> text =
-                files(context).read(Workspace.resolve(context.scope().directory(), file));
-        if (text.isPresent()) {
-            return text.get();
+        WrittenFile written = new WrittenFile(context, file);
+        if (files(context).exists(Workspace.resolve(context.scope().directory(), file))) {
+            Optional<String> text = written.read();
+            if (text.isPresent()) {
+                return text.get();
+            }
         }
         if (!files(context).isReal() && CredentialSteps.isPlaceholder(file)) {
             return file;
@@ -99,7 +104,11 @@ final class FileSteps {
                     + " (a rehearsal runs no command that could have made it)");
         }
         context.log("assumed: " + context.build().makerOfFiles() + " the file '" + file + "'");
-        return context.answer(file).output();
+        StepAnswer answer = context.answer(file);
+        if (written.hasWriter()) {
+            written.assume(answer.assumed() ? "it is empty" : "its content is that of " + answer.source());
+        }
+        return answer.output();
     }
 
     /**
@@ -182,6 +191,7 @@ final class FileSteps {
 
     private static Object write(StepContext context, CallArguments args) {
         files(context).write(path(context, args, "file"), args.text("text", ""));
+        CommandFiles.of(context).replaced(path(context, args, "file"));
         return null;
     }
 

@@ -1,11 +1,10 @@
 package io.jenkins.plugins.greyrelease.pipeline.steps;
 
-import java.util.ArrayList;
-
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepAnswer;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,7 +28,8 @@ final class WhenConditions {
             case "buildingTag" -> env.containsKey("TAG_NAME");
             case "changeRequest" -> env.containsKey("CHANGE_ID");
             case "isRestartedRun" -> false;
-            case "environment" -> context.values().condition(env.get(source.orElseThrow()), variable((Map<?, ?>) value, env));
+            case "environment" ->
+                context.values().condition(env.get(source.orElseThrow()), variable((Map<?, ?>) value, env));
             case "equals" -> equal(context, (Map<?, ?>) value);
             default -> answered(context, args);
         };

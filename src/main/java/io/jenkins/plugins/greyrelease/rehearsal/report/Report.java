@@ -161,7 +161,7 @@ public final class Report {
     private static String sign(TraceVerdict verdict) {
         return switch (verdict) {
             case REHEARSED, DONE -> "✓";
-            case FLOW_ONLY -> "~";
+            case FLOW_ONLY, NOTHING_RELEASED -> "~";
             case OPEN -> "‖";
             case REFUSED -> "⊘";
             case STOPPED -> "■";

@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.pipeline.PipelineOutcome;
 import io.jenkins.plugins.greyrelease.pipeline.PipelineRun;
 import io.jenkins.plugins.greyrelease.pipeline.plugin.DryRunResult;
 import io.jenkins.plugins.greyrelease.pipeline.plugin.PluginStep;
+import io.jenkins.plugins.greyrelease.pipeline.plugin.UnknownFiles;
 import io.jenkins.plugins.greyrelease.pipeline.spi.InputGate;
 import io.jenkins.plugins.greyrelease.pipeline.spi.PipelineListener;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Silence;
@@ -16,6 +17,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepRegistry;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
+import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
 import io.jenkins.plugins.greyrelease.pipeline.steps.CommonSteps;
 import io.jenkins.plugins.greyrelease.release.Configuration;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
@@ -141,7 +143,8 @@ public final class Discovery {
         for (StepSpec spec : StepCatalog.all()) {
             registry = registry.with(new Listening(spec, (context, given) -> {
                 if (ReleaseRequest.isNew(spec)) {
-                    demands.add(release(context, ((ReleaseRequest.Canary) ReleaseRequest.of(spec, given)).args()));
+                    ReleaseRequest request = ReleaseRequest.of(spec, UnknownFiles.replaced(context, spec, given));
+                    demands.add(release(context, ((ReleaseRequest.Canary) request).args()));
                 } else if (spec == StepCatalog.ROLLBACK) {
                     RollbackArgs args = RollbackArgs.from(given);
                     demands.add(new ExpectedRelease(
@@ -195,9 +198,7 @@ public final class Discovery {
     }
 
     private static Optional<String> read(StepContext context, String path) {
-        return context.build()
-                .workspace()
-                .read(Workspace.resolve(context.scope().directory(), path));
+        return new WrittenFile(context, path).read();
     }
 
     /** The container that a patch needs to find. */

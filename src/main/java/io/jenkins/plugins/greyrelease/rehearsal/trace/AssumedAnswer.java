@@ -1,12 +1,12 @@
 package io.jenkins.plugins.greyrelease.rehearsal.trace;
 
-import java.util.Optional;
-import java.util.stream.Stream;
-
 import io.jenkins.plugins.greyrelease.pipeline.check.HiddenCalls;
+import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A step that cannot be simulated, and what the rehearsal answered in its place.
@@ -50,13 +50,17 @@ public record AssumedAnswer(
 
     /** Whether it stands for a step's work, and nobody gave it. */
     boolean assumedWork() {
-        return source.equals(NOBODY) && !SURROUNDINGS.contains(step);
+        return source.equals(NOBODY) && !SURROUNDINGS.contains(step) && !isWrittenFile();
+    }
+
+    /** Whether a step read a file that a command would have written. */
+    boolean isWrittenFile() {
+        return step.equals(WrittenFile.ASSUMPTION);
     }
 
     /** Whether it stands for a change of a real cluster. */
     boolean deploys() {
-        return assumedWork()
-                && (DEPLOYING.contains(step) || deployingLine().isPresent());
+        return assumedWork() && (DEPLOYING.contains(step) || deployingLine().isPresent());
     }
 
     private Optional<String> deployingLine() {

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.rehearsal.trace;
 
 import io.jenkins.plugins.greyrelease.rehearsal.trace.ClusterOutcome.Result;
+import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,8 @@ public enum TraceVerdict {
     DONE("Done"),
     /** The order of things was right; a check that decides was only assumed. */
     FLOW_ONLY("Flow only"),
+    /** Everything ended well in a rehearsal, but no release changed a cluster. */
+    NOTHING_RELEASED("Nothing released"),
     /** A person would have to act: paused, or a cluster out of reach. */
     OPEN("Open"),
     /** A step refused what it was asked for, before anything was changed. */
@@ -24,6 +27,8 @@ public enum TraceVerdict {
     FAILED("Failed"),
     /** An invariant did not hold: a fault of Grey Release itself. */
     BROKEN("Broken rule");
+
+    private static final String RAN_ALREADY = "Every cluster already ran the version, so no batch was rehearsed.";
 
     private final String title;
 
@@ -53,17 +58,32 @@ public enum TraceVerdict {
             case "SUCCESS" -> {
                 // a pipeline may catch the failure of its release, and succeed
                 boolean everywhere = last(trace).stream().allMatch(Result.RELEASED::equals);
-                yield !everywhere ? FAILED : !trace.rehearsed() ? DONE : onlyAssumed(trace) ? FLOW_ONLY : REHEARSED;
+                yield !everywhere ? FAILED : trace.rehearsed() ? ofPassedRehearsal(trace) : DONE;
             }
             case "ABORTED" -> STOPPED;
             default -> FAILED;
         };
     }
 
-    /** Whether a check, a change of a cluster or, where nothing is released here, all the work was only assumed. */
+    private static TraceVerdict ofPassedRehearsal(Trace trace) {
+        if (onlyAssumed(trace)) {
+            return FLOW_ONLY;
+        }
+        return releasedNothing(trace) ? NOTHING_RELEASED : REHEARSED;
+    }
+
+    private static boolean releasedNothing(Trace trace) {
+        return trace.outcomes().stream()
+                .allMatch(outcome -> outcome.remark().equals(ReleaseResult.ClusterResult.RAN_ALREADY));
+    }
+
+    /**
+     * Whether a check, a file, a change of a cluster or, where nothing is released here, all the work was only assumed.
+     */
     private static boolean onlyAssumed(Trace trace) {
         return trace.checks().stream().anyMatch(CheckRun::flowOnly)
                 || trace.assumptions().stream().anyMatch(AssumedAnswer::deploys)
+                || trace.assumptions().stream().anyMatch(AssumedAnswer::isWrittenFile)
                 || (trace.outcomes().isEmpty() && trace.assumptions().stream().anyMatch(AssumedAnswer::assumedWork));
     }
 
@@ -73,6 +93,15 @@ public enum TraceVerdict {
     }
 
     private static String flowOnly(Trace trace) {
+        String files = trace.assumptions().stream()
+                .filter(AssumedAnswer::isWrittenFile)
+                .map(file -> " Assumed: " + file.text() + ".")
+                .distinct()
+                .collect(Collectors.joining());
+        return assumedSteps(trace) + files;
+    }
+
+    private static String assumedSteps(Trace trace) {
         if (trace.checks().stream().anyMatch(CheckRun::flowOnly)) {
             return "The release went through, but at least one check was only assumed to pass.";
         }
@@ -81,8 +110,14 @@ public enum TraceVerdict {
                 .map(AssumedAnswer::call)
                 .distinct()
                 .toList();
+        if (deployments.isEmpty() && !trace.outcomes().isEmpty()) {
+            return releasedNothing(trace) ? RAN_ALREADY : "The release went through.";
+        }
         long assumed =
                 trace.assumptions().stream().filter(AssumedAnswer::assumedWork).count();
+        if (assumed == 0) {
+            return "The pipeline went through; it released nothing.";
+        }
         return deployments.isEmpty()
                 ? "The pipeline went through; it released nothing, and "
                         + (assumed == 1 ? "one of its steps was" : assumed + " of its steps were") + " only assumed."
@@ -96,6 +131,8 @@ public enum TraceVerdict {
                 trace.outcomes().isEmpty()
                         ? "The pipeline went through; it released nothing."
                         : "Every cluster ended on the version it was to get" + checks(trace) + ".";
+            case NOTHING_RELEASED ->
+                trace.outcomes().isEmpty() ? "The pipeline went through without a release." : RAN_ALREADY;
             case FLOW_ONLY -> flowOnly(trace);
             case OPEN ->
                 trace.outcomes().stream().anyMatch(outcome -> outcome.result().open())

@@ -54,7 +54,7 @@ final class ReleaseReports {
                 };
         boolean open = ended == Ended.PAUSED || ended == Ended.UNREACHABLE;
         if (rollout.place().already()) {
-            return new ClusterResult(standing.cluster(), Ended.NEW, standing.desired(), "the new version ran already");
+            return new ClusterResult(standing.cluster(), Ended.NEW, standing.desired(), ClusterResult.RAN_ALREADY);
         }
         String why = standsFor.isEmpty() ? rollout.status() : standsFor;
         return new ClusterResult(standing.cluster(), ended, open ? 0 : standing.desired(), open ? why : "");

@@ -118,6 +118,19 @@ class FileRunTest {
     }
 
     @Test
+    void aManifestThatNoCommandHasWrittenIsNeverAssumed() throws IOException {
+        String file = inNode(
+                "sh 'echo made > note.txt'",
+                "echo \"read ${readFile('note.txt')}\"",
+                "canaryBatch(app: 'pay', namespace: 'shop', manifest: 'pay.yaml', batches: [1]) { }");
+
+        assertThat(run(file, "")).isEqualTo(ExitCodes.BAD_INPUT);
+        assertThat(shell.out())
+                .contains("read made", "there is no file 'pay.yaml' in the workspace")
+                .doesNotContain("assumed");
+    }
+
+    @Test
     void aBlockThatNothingWouldRunIsRefusedBeforeAnythingRuns() throws IOException {
         assertThat(run(inNode("sh 'echo first'\nrackSpread(namespace: 'shop') { sh 'true' }"), ""))
                 .isEqualTo(ExitCodes.BAD_INPUT);

@@ -24,7 +24,8 @@ class TraceVerdictTest {
 
     @Test
     void aReleaseThatWentThroughSaysWhetherItWasChecked() {
-        assertThat(said(ended(), "SUCCESS")).isEqualTo("Rehearsed. The pipeline went through; it released nothing.");
+        assertThat(said(ended(), "SUCCESS"))
+                .isEqualTo("Nothing released. The pipeline went through without a release.");
         assertThat(said(ended(Result.RELEASED), "SUCCESS"))
                 .isEqualTo("Rehearsed. Every cluster ended on the version it was to get.");
         SimulationRecorder checked = ended(Result.RELEASED);
@@ -123,7 +124,7 @@ class TraceVerdictTest {
     void aPipelineThatReleasesNothingIsWorthWhatItDidNotAssume() {
         SimulationRecorder recorder = ended();
         recorder.assumption(assumed("variable", "REGISTRY"));
-        assertThat(said(recorder, "SUCCESS")).startsWith("Rehearsed. ");
+        assertThat(said(recorder, "SUCCESS")).startsWith("Nothing released. ");
         recorder.assumption(assumed("sh", "make"));
         recorder.assumption(assumed("snykSecurity", ""));
         assertThat(said(recorder, "SUCCESS"))

@@ -1,0 +1,58 @@
+package io.jenkins.plugins.greyrelease.pipeline.plugin;
+
+import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
+import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
+import io.jenkins.plugins.greyrelease.step.ArgumentReader;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
+import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
+import io.jenkins.plugins.greyrelease.step.release.PatchArgument;
+import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Lets a rehearsal continue when a release needs a file that only a command would have created. */
+public final class UnknownFiles {
+    private static final List<String> CHANGES = List.of("image", "manifest", "config", "patch");
+
+    private UnknownFiles() {}
+
+    /**
+     * The arguments of a release without such files. If no other change is left, an annotation of the pod template
+     * takes their place, so that batches and checks still run. In a real run, the arguments are returned unchanged.
+     */
+    public static Map<String, Object> replaced(StepContext context, StepSpec step, Map<String, Object> given) {
+        if (!(ReleaseRequest.of(step, given) instanceof ReleaseRequest.Canary request)) {
+            return given;
+        }
+        CanaryBatchArgs args = request.args();
+        Map<String, Object> arguments = new LinkedHashMap<>(given);
+        Map<String, WrittenFile> files = new TreeMap<>();
+        args.manifest().ifPresent(path -> files.put("manifest", new WrittenFile(context, path)));
+        args.config().ifPresent(config -> files.put("config", new WrittenFile(context, config.from())));
+        if (args.patch().orElse(null) instanceof PatchArgument.File patch) {
+            files.put("patch", new WrittenFile(context, patch.path()));
+        }
+        files.values().removeIf(file -> !file.isUnknown());
+        if (files.isEmpty()) {
+            return given;
+        }
+        arguments.keySet().removeAll(files.keySet());
+        ArgumentReader rest = new ArgumentReader(step, arguments);
+        boolean nothingLeft = CHANGES.stream().noneMatch(rest::has);
+        files.values()
+                .forEach(file -> file.assume(
+                        nothingLeft
+                                ? "it is missing, so a placeholder change is released"
+                                : "it is missing, so the release runs without it"));
+        if (!rest.has("image") && !rest.has("config")) {
+            arguments.remove("container");
+        }
+        if (nothingLeft) {
+            arguments.put(
+                    "patch", "spec: {template: {metadata: {annotations: {rehearsal: 'step " + context.id() + "'}}}}");
+        }
+        return arguments;
+    }
+}

@@ -1,0 +1,108 @@
+package io.jenkins.plugins.greyrelease.pipeline.spi;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The files that commands would have written if a rehearsal had run them, as far as the text of the commands shows.
+ * Stays empty in a real run.
+ */
+public final class CommandFiles {
+    private static final Set<String> SHELLS = Set.of("sh", "bat", "powershell", "pwsh");
+
+    /** Programs that write a file only through a redirection. */
+    private static final Set<String> READERS = Set.of(("[ cat cd diff docker echo envsubst grep head jq kubeconform"
+                    + " kubectl kubeval ls mkdir oc printf sha256sum stat tail test wc yamllint")
+            .split(" "));
+
+    private static final Pattern SEPARATOR = Pattern.compile("\\R|&&|\\|\\|?|;|\\$\\(|`");
+    private static final Pattern REDIRECTION = Pattern.compile(">\\s*(\\S+)");
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)}?");
+
+    private final List<Write> writes = new ArrayList<>();
+
+    /** For files whose content the pipeline itself has set, the number of writes before that. */
+    private final Map<String, Integer> replaced = new HashMap<>();
+
+    private boolean anyCommand;
+
+    /** A word of a command line that may name a file, a directory or a glob that the command writes. */
+    private record Write(String line, String directory, String word) {
+
+        boolean affects(String path) {
+            String target = Workspace.resolve(directory, word);
+            // Names alone are compared too, because a script may change its directory or use absolute paths.
+            return path.startsWith(target + "/")
+                    || target.startsWith(path + "/")
+                    || GlobPattern.ofAnt(word.contains("*") ? target : "").test(path)
+                    || !word.endsWith("/*") && GlobPattern.ofAnt(name(word)).test(name(path));
+        }
+
+        private static String name(String path) {
+            return path.replaceFirst("/+$", "").replaceFirst(".*/", "");
+        }
+    }
+
+    /** Those of the build that a step belongs to. */
+    public static CommandFiles of(StepContext context) {
+        return context.build().shared(CommandFiles.class, CommandFiles::new);
+    }
+
+    /** Notes a step that was answered instead of being run, if it runs a command. */
+    public void answered(StepContext context, String step, String script) {
+        // A real run must never release a placeholder, not even if its commands are skipped.
+        if (!SHELLS.contains(step) || context.build().workspace().isReal()) {
+            return;
+        }
+        String directory = context.scope().directory();
+        Map<String, String> env = context.env();
+        anyCommand = true;
+        for (String line : script.replaceAll("\\s*\\\\\\R\\s*", " ")
+                .lines()
+                .map(String::strip)
+                .toList()) {
+            if (!line.startsWith("#")) {
+                String expanded = VARIABLE.matcher(line)
+                        .replaceAll(name -> Matcher.quoteReplacement(env.getOrDefault(name.group(1), name.group())));
+                SEPARATOR
+                        .splitAsStream(expanded.replaceAll("[\"']", "").replace('\\', '/'))
+                        .flatMap(CommandFiles::targets)
+                        .forEach(word -> writes.add(new Write(line, directory, word)));
+            }
+        }
+    }
+
+    private static Stream<String> targets(String command) {
+        List<String> words = List.of(command.strip().split("[\\s=<>()]+"));
+        Stream<String> found = words.isEmpty() || READERS.contains(words.get(0))
+                ? REDIRECTION.matcher(command).results().map(match -> match.group(1))
+                : words.stream().skip(1);
+        return found.filter(word -> word.matches("[\\w${}./*@+-]+") && !word.matches("\\*+"));
+    }
+
+    /** Notes that the pipeline has set the whole content of a file, so that earlier commands no longer matter. */
+    public void replaced(String path) {
+        replaced.put(path, writes.size());
+    }
+
+    /** The last command line that may have written this file, or a file in this directory. */
+    public Optional<String> writerOf(String path) {
+        return writes.stream()
+                .skip(replaced.getOrDefault(path, 0))
+                .filter(write -> write.affects(path))
+                .map(Write::line)
+                .reduce((earlier, later) -> later);
+    }
+
+    /** Whether any command was answered; a script may write files that its command line does not name. */
+    public boolean anyCommand() {
+        return anyCommand;
+    }
+}
