@@ -98,17 +98,28 @@ final class ReleaseUndo {
         return ClusterChoice.running(host.fleet(), args.clusters(), args.namespace(), args.app())
                 .thenApply(members ->
                         args.spec(members.stream().map(FleetMember::name).toList()))
-                .thenCompose(asked -> read(asked).thenCompose(readings -> kept.filter(spec -> isLocked(spec, readings))
-                        .map(spec ->
-                                CompletableFuture.completedFuture(new ReleaseRun(host, spec, false, IfBusy.REFUSE)))
+                .thenCompose(asked -> read(asked).thenCompose(readings -> kept.flatMap(spec -> resumed(spec, readings))
+                        .map(CompletableFuture::completedFuture)
                         .orElseGet(() -> decide(asked, readings))));
     }
 
-    /** Whether the stored rollback locked a cluster before its process could note that it had started. */
-    private static boolean isLocked(ReleaseSpec spec, List<Reading> readings) {
-        return histories(readings).stream()
-                .map(each -> Workloads.label(each.stable(), ReleaseLabels.PLAN))
-                .anyMatch(plan -> PlanBinding.named(plan, spec).isPresent());
+    /**
+     * The stored rollback, if it changed a cluster before its process could note that it had started: it holds a lock,
+     * or is still rolling back the release that it interrupted.
+     */
+    private Optional<ReleaseRun> resumed(ReleaseSpec spec, List<Reading> readings) {
+        List<Deployment> locked = histories(readings).stream()
+                .filter(each -> spec.clusters().contains(each.cluster()))
+                .map(ClusterHistory::stable)
+                .filter(each -> !Workloads.label(each, ReleaseLabels.RELEASE).isEmpty())
+                .toList();
+        if (locked.stream().anyMatch(each -> PlanBinding.named(Workloads.label(each, ReleaseLabels.PLAN), spec)
+                .isPresent())) {
+            return Optional.of(new ReleaseRun(host, spec, false, IfBusy.REFUSE));
+        }
+        boolean interrupting = !locked.isEmpty()
+                && locked.stream().allMatch(each -> ids.contains(Workloads.label(each, ReleaseLabels.RELEASE)));
+        return interrupting ? Optional.of(new ReleaseRun(host, spec, false, IfBusy.SUPERSEDE)) : Optional.empty();
     }
 
     private CompletableFuture<ReleaseRun> decide(ReleaseSpec asked, List<Reading> readings) {

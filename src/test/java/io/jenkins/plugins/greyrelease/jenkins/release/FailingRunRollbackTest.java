@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess.Moment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
@@ -26,6 +27,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rollback in a failing run, or with a release id, must never undo anything but that release. */
 class FailingRunRollbackTest {
@@ -261,8 +264,8 @@ class FailingRunRollbackTest {
         assertThat(template("a")).isEqualTo(before);
     }
 
-    @Test
-    void aReleaseThatTheRunLeftPausedIsRolledBack() {
+    /** Version 3 has finished in cluster a, and is paused after its first batch in b. */
+    private void leavePaused() {
         Run stopped = new Run(rig);
         stopped.judge = label -> label.endsWith(" b")
                 ? new CompletableFuture<>()
@@ -279,6 +282,11 @@ class FailingRunRollbackTest {
         rig.until(() -> stopped.outcome != null);
         assertThat(tags()).containsExactly("3", "2");
         assertThat(stopped.outcome.status()).isEqualTo(Status.OPEN);
+    }
+
+    @Test
+    void aReleaseThatTheRunLeftPausedIsRolledBack() {
+        leavePaused();
 
         assertThat(rollbackInFailing("deploy#2").status()).isEqualTo(Status.SUCCESS);
 
@@ -355,11 +363,16 @@ class FailingRunRollbackTest {
         done.join();
     }
 
-    @Test
-    void aRestartAfterAnyWriteUndoesExactlyOneVersion() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestartAfterAnyWriteUndoesExactlyOneVersion(boolean paused) {
         for (int write = 1; ; write++) {
             releaseVersionTwo();
-            release("deploy#2", "3", BOTH);
+            if (paused) {
+                leavePaused();
+            } else {
+                release("deploy#2", "3", BOTH);
+            }
             ControllerProcess life = new ControllerProcess();
             life.dieAt(call -> call.write(), write, Moment.AFTER);
             permitEverything();
@@ -382,6 +395,11 @@ class FailingRunRollbackTest {
                     .as("killed after write %d: %s", write, after.outcome.message())
                     .isEqualTo(Status.SUCCESS);
             assertThat(tags()).as("killed after write %d", write).containsExactly("2", "2");
+            assertThat(rig.pods("a", "cart:2") + rig.pods("b", "cart:2"))
+                    .as("killed after write %d", write)
+                    .isGreaterThanOrEqualTo(4);
+            BOTH.forEach(cluster -> assertThat(Workloads.label(rig.stable(cluster, "cart"), ReleaseLabels.RELEASE))
+                    .isEmpty());
         }
     }
 
