@@ -90,7 +90,8 @@ final class PodExecRun implements RunningTask {
     private CompletableFuture<Void> targets(FleetMember member) {
         return member.cluster()
                 .get(Kind.DEPLOYMENT, args.namespace(), args.deployment())
-                .thenCompose(app -> PodSurroundings.pods(member.cluster(), app))
+                .thenCompose(app -> PodSurroundings.pods(member.cluster(), app)
+                        .thenCompose(pods -> NeighbourPods.without(member.cluster(), app, pods)))
                 .handle((pods, failure) -> {
                     if (failure != null) {
                         missing.put(member.name(), KubeException.of(member.name(), "list the pods", failure));

@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.PodCommand;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.contract.Granted;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.rehearsal.StandaloneClusters;
+import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
+import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import io.jenkins.plugins.greyrelease.step.FakeHost;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
@@ -59,6 +63,30 @@ class PodExecRunTest {
         assertThat((List<?>) outcome.result().get("answers")).hasSize(1);
         assertThat(host.log.get(0)).startsWith("20 pods: [a] cart-").contains("; [b] cart-");
         granted.assertAllOfItIsNeeded();
+    }
+
+    @Test
+    void aNeighbourWithTheSameLabelsIsLeftAloneAlsoAfterReleases() {
+        Rig rig = new Rig(1, "a").app("cart", 3).settled();
+        rig.end(rig.start(rig.specs("cart", Rig.rest()).build()));
+        // Its name looks like that of a canary of cart.
+        Deployment neighbour = new DeploymentBuilder(Rig.deployment("cart", 2, "admin:v1"))
+                .editMetadata()
+                .withName("cart-admin")
+                .endMetadata()
+                .build();
+        rig.servers.get("a").create(Rig.OWNER, Kind.DEPLOYMENT, neighbour);
+        rig.time.advance(Duration.ofMinutes(1));
+        FakeHost crowded = new FakeHost(rig.fleet(new ControllerProcess()), rig.time);
+
+        var inCart = new TaskRunner(args(Map.of()), crowded, TaskRunner.Rules.NONE).start();
+        rig.time.advance(Duration.ofMinutes(1));
+        crowded.notes.clear();
+        var inAdmin = new TaskRunner(args(Map.of("app", "cart-admin")), crowded, TaskRunner.Rules.NONE).start();
+        rig.time.advance(Duration.ofMinutes(1));
+
+        assertThat(inCart.join().result()).containsEntry("pods", 3);
+        assertThat(inAdmin.join().result()).containsEntry("pods", 2);
     }
 
     @Test
