@@ -48,6 +48,16 @@ class FailoverRehearsalTest {
     }
 
     @Test
+    void aNamespaceInWhichNoAppIsNamedGetsOneToo() throws IOException {
+        String named = shell.file("Named", """
+                clusterFailover(from: 'gd9', to: 'nh', namespaces: ['shop', 'pay'], apps: 'shop/cart')
+                """);
+
+        assertThat(shell.rehearse(named)).as(shell.out()).isEqualTo(ExitCodes.OK);
+        assertThat(shell.out()).contains("Deployment pay/app in gd9", "1 app has moved");
+    }
+
+    @Test
     void whereNothingIsLost() {
         assertThat(shell.rehearse(jenkinsfile)).as(shell.err()).isEqualTo(ExitCodes.OK);
 

@@ -147,7 +147,10 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
         for (ClusterFailoverArgs move : moves) {
             for (ClusterSpec spec : selected(specs, move.clusters())) {
                 for (String namespace : move.namespaces()) {
-                    for (String name : named.isEmpty() ? Set.of("app") : named) {
+                    // A failover rejects a namespace without workloads.
+                    boolean hasNamed =
+                            named.stream().anyMatch(name -> !name.contains("/") || name.startsWith(namespace + "/"));
+                    for (String name : hasNamed ? named : Set.of("app")) {
                         makeUpMoved(fleet.cluster(spec.name()).server(), namespace, name, made);
                     }
                 }
