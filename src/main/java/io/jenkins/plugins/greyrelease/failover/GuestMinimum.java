@@ -52,10 +52,15 @@ public final class GuestMinimum {
     }
 
     /** The autoscaler as it must be in this state; empty if it needs no write. */
-    static Optional<HorizontalPodAutoscaler> write(HorizontalPodAutoscaler hpa, Placement state) {
+    public static Optional<HorizontalPodAutoscaler> write(HorizontalPodAutoscaler hpa, Placement state) {
         return Optional.of(derived(hpa, own(hpa), state))
                 .filter(wanted -> current(wanted) != current(hpa)
                         || !Workloads.label(wanted, OWN).equals(Workloads.label(hpa, OWN)));
+    }
+
+    /** Whether the minimum was derived for a failover, and has to be restored. */
+    public static boolean isRaised(HorizontalPodAutoscaler hpa) {
+        return !Workloads.label(hpa, OWN).isEmpty();
     }
 
     static int current(HorizontalPodAutoscaler hpa) {

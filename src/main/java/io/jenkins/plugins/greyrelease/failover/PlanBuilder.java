@@ -127,8 +127,8 @@ final class PlanBuilder {
                 .forEach(app -> leave(
                         app,
                         givers,
-                        "it has no pods in " + String.join(", ", survey.receiverNames()) + ", and " + givers
-                                + " has none to " + (survey.isReturn() ? "return" : "move")));
+                        "it has no pods in " + String.join(", ", survey.receiverNames()) + ", and none to "
+                                + (survey.isReturn() ? "return" : "move") + " from " + givers));
         survey.givers().forEach(site -> staying.addAll(site.inventory().staying()));
         survey.givers().forEach(site -> remarks.addAll(site.inventory().warnings()));
         moves.sort(Comparator.comparingInt((Move move) -> -move.priority())

@@ -68,12 +68,15 @@ final class ReturnPlanner {
             fromLostRecord(app, home, home.movedTo().get(), hosts);
             return;
         }
-        // A return that was killed after its last scaling has left a claim.
+        // A return that was killed after its last scaling has left a claim, and possibly a raised minimum.
+        boolean isClaimed = home.claims().containsKey(home.cluster());
         hosts.stream()
-                .filter(host -> home.baseline() > 0)
-                .filter(host -> home.claims().containsKey(home.cluster())
-                        || host.recorded().claims().containsKey(home.cluster()))
+                .filter(host -> host.recorded().claims().containsKey(home.cluster())
+                        || isClaimed
+                                && host.hpa().filter(GuestMinimum::isRaised).isPresent())
                 .findFirst()
+                .or(() -> hosts.stream().filter(host -> isClaimed).findFirst())
+                .filter(host -> home.baseline() > 0)
                 .ifPresent(host -> add(app, ownShare(Scope.PLANNED, host.cluster(), home)));
     }
 

@@ -221,6 +221,29 @@ class FailoverSequencesTest {
     }
 
     @Test
+    void hpaPolicyThatOverlapsWithAReturnLeavesItsOwnMinimum() {
+        sites.app(APP, 4, 2, 0).started();
+        sites.end(sites.hpaPolicy(APP, WEST, 2, 20));
+        sites.move("east", "west");
+        // It reads the Deployment before the return, and the autoscaler after it.
+        sites.rig.ports.get("west").timeout(Duration.ofMinutes(5));
+        sites.rig
+                .ports
+                .get("west")
+                .begin(Fault.always(call -> call.kind().equals(Kind.HPA), Fault.slow(Duration.ofMinutes(2)))
+                        .times(1));
+        ThreeSites.Run policy = sites.hpaPolicy(APP, WEST, 1, 20);
+        sites.advance(Duration.ofSeconds(1));
+
+        sites.back("east", "west");
+
+        assertThat(sites.end(policy).status()).isEqualTo(Status.SUCCESS);
+        assertThat(sites.story()).contains("because of a failover, the minimum is 5");
+        assertThat(sites.minimum("west", APP)).isEqualTo(1);
+        assertRestored(4, 2, 0);
+    }
+
+    @Test
     void aMinimumThatAUserSetsDuringAFailoverStays() {
         sites.app(APP, 4, 2, 0).started();
         sites.end(sites.hpaPolicy(APP, WEST, 2, 20));

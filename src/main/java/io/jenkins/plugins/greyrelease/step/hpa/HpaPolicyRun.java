@@ -1,9 +1,14 @@
 package io.jenkins.plugins.greyrelease.step.hpa;
 
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.jenkins.plugins.greyrelease.failover.GuestMinimum;
+import io.jenkins.plugins.greyrelease.failover.MoveLabels;
 import io.jenkins.plugins.greyrelease.hpa.HpaContext;
 import io.jenkins.plugins.greyrelease.hpa.HpaPolicy;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
+import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
@@ -176,8 +181,22 @@ final class HpaPolicyRun implements RunningTask {
             return CompletableFuture.completedFuture(null);
         }
         return write.write(member.cluster())
-                .thenAccept(written -> ended(member, write))
+                .thenCompose(written -> followFailover(member, written))
+                .thenAccept(followed -> ended(member, write))
                 .exceptionallyCompose(failure -> again(member, write, look, Causes.of(failure)));
+    }
+
+    /** The pods of a failover may have returned between the read and the write, which would leave the minimum high. */
+    private CompletableFuture<Void> followFailover(FleetMember member, HorizontalPodAutoscaler written) {
+        if (!GuestMinimum.isRaised(written)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return member.cluster()
+                .get(Kind.DEPLOYMENT, policy.namespace(), policy.app())
+                .thenCompose(app -> GuestMinimum.write(written, MoveLabels.read(member.name(), app, true))
+                        .map(wanted -> member.cluster().update(Kind.HPA, written, wanted, WriteOptions.FOR_REAL))
+                        .orElse(CompletableFuture.completedFuture(written)))
+                .thenAccept(current -> {});
     }
 
     /** After a conflict or an unknown result: reads again and decides again. */
