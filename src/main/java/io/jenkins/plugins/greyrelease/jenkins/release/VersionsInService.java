@@ -97,6 +97,12 @@ public record VersionsInService(List<Place> places, List<String> released) {
         }
         String old = before == null ? "" : before.image();
         List<Revision> made = before == null ? List.of() : before.revisions();
+        boolean skipped = text(cluster.get("ended")).equals("unreachable")
+                && List.of("refused", "released").contains(text(result.get("outcome")));
+        if (skipped) {
+            // The release never started in this cluster, so what is known about it still holds.
+            return this;
+        }
         return switch (text(cluster.get("ended"))) {
             case "new" ->
                 ended.isRollback()

@@ -127,6 +127,24 @@ class JobLedgerTest {
     }
 
     @Test
+    void aClusterThatAReleaseNeverReachedKeepsItsVersion() {
+        SavedUndertaking refused = new SavedUndertaking();
+        refused.app = "cart";
+        refused.namespace = "shop";
+        refused.step = "canaryBatch";
+        refused.run = "cart#2";
+        refused.ended = "2027-01-01T08:00:00Z";
+        VersionsInService before = new VersionsInService(List.of(), List.of());
+        List<Map<String, String>> clusters = List.of(Map.of("cluster", "gd9-a", "ended", "unreachable"));
+
+        assertThat(before.after(refused, Map.of("outcome", "refused", "clusters", clusters), List.of()))
+                .isEqualTo(before);
+        assertThat(before.after(refused, Map.of("outcome", "open", "clusters", clusters), List.of())
+                        .places())
+                .hasSize(1);
+    }
+
+    @Test
     void anEndThatIsHeardLateDoesNotUndoANewerOne() {
         ends(2, "cart:v2", "gd9-a=new");
         ends(1, "cart:v1", "gd9-a=new");
