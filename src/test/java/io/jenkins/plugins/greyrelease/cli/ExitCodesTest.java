@@ -125,6 +125,8 @@ class ExitCodesTest {
                 command("run FLEET_OPTIONS --no-check --app {namespace}/{app} --batches rest"
                         + " --config from=<cart.properties>;mountPath=/etc/cart"),
                 command("run FLEET_OPTIONS --no-check --app {namespace}/{app} --batches rest --earlier"),
+                command("run FLEET_OPTIONS --no-check --clusters west" + RELEASE),
+                command("status FLEET_OPTIONS").wholeFleet(),
                 command("status FLEET_OPTIONS {namespace}/{app}"),
                 command("history FLEET_OPTIONS {namespace}/{app}"),
                 command("versions FLEET_OPTIONS {namespace}/{app}"),
@@ -134,6 +136,8 @@ class ExitCodesTest {
                 control("next --no-check"),
                 control("promote --yes"),
                 control("rollback"),
+                command("rollback FLEET_OPTIONS --app {namespace}/{app} --release x7f2a")
+                        .expect(GOOD_INPUT, ExitCodes.BAD_INPUT, "x7f2a"),
                 control("abort"),
                 command("simulate FLEET --manifests <app.yaml>")
                         .offline()
@@ -169,8 +173,12 @@ class ExitCodesTest {
                 command("events FLEET_OPTIONS --namespace {namespace}")
                         .keepsRunning(GOOD_INPUT, UNREACHABLE_CLUSTER, UNKNOWN_NAMESPACE)
                         .skip(UNKNOWN_APP, NO_APP),
-                command("failover FLEET_OPTIONS --from east --to west --namespaces {namespace} --apps {app}")
-                        .expect(UNREACHABLE_CLUSTER, ExitCodes.BAD_INPUT, "no cluster answers"),
+                command("failover FLEET_OPTIONS --from east --to west --namespaces {namespace} --apps {app}"),
+                command("failover FLEET_OPTIONS --from west --to east --namespaces {namespace} --apps {app} --back"),
+                command("failover FLEET_OPTIONS --from west --to east --namespaces {namespace}")
+                        .skip(UNKNOWN_APP, NO_APP)
+                        // An unreachable source may still serve, so the user has to confirm that it is off.
+                        .expect(UNREACHABLE_CLUSTER, ExitCodes.BAD_INPUT, "add --off west"),
                 command("traffic {namespace}/{app} FLEET_OPTIONS --clusters west --write RULES")
                         .keepsRunning(GOOD_INPUT, UNREACHABLE_CLUSTER, UNKNOWN_NAMESPACE, UNKNOWN_APP),
                 command("load-classes").coveredBy("creates its own simulated clusters, and takes no input"),
@@ -199,8 +207,8 @@ class ExitCodesTest {
                 step("rackSpread(apply: '{namespace}/{app}')"),
                 step("isolatePod(" + TARGET + ", pod: 'worst')"),
                 step("podExec(" + TARGET + ", command: 'true')"),
-                step("clusterFailover(from: 'east', to: 'west', namespaces: '{namespace}', apps: '{app}')")
-                        .expect(UNREACHABLE_CLUSTER, ExitCodes.BAD_INPUT, "no cluster answers"),
+                step("clusterFailover(from: 'east', to: 'west', namespaces: '{namespace}', apps: '{app}')"),
+                step("clusterFailover(from: 'west', to: 'east', namespaces: '{namespace}', apps: '{app}', back: true)"),
                 step("buildBaseImage(type: 'java', definition: 'base', tag: '1{padding}', registry: 'main')")
                         .offline()
                         .buildsLayers(),
