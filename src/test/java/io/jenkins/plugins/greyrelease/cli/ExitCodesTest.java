@@ -208,6 +208,8 @@ class ExitCodesTest {
                 step("isolatePod(" + TARGET + ", pod: 'worst')"),
                 step("podExec(" + TARGET + ", command: 'true')"),
                 step("clusterFailover(from: 'east', to: 'west', namespaces: '{namespace}', apps: '{app}')"),
+                step("clusterFailover(from: 'west', to: 'east', namespaces: '{namespace}', apps: '{app}')"),
+                step("clusterFailover(from: 'east', to: 'west', namespaces: '{namespace}', apps: '{app}', note: true)"),
                 step("clusterFailover(from: 'west', to: 'east', namespaces: '{namespace}', apps: '{app}', back: true)"),
                 step("buildBaseImage(type: 'java', definition: 'base', tag: '1{padding}', registry: 'main')")
                         .offline()

@@ -37,7 +37,8 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
     @Override
     public CompletableFuture<StepOutcome> start() {
         return failover.start()
-                .thenApply(result -> new StepOutcome(status(result.outcome()), result.reason(), map(result)));
+                .thenApply(result -> new StepOutcome(
+                        status(result.outcome()), result.reason(), map(result), result.outcome() == Outcome.OPEN));
     }
 
     @Override
