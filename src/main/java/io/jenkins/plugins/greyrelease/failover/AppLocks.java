@@ -8,7 +8,11 @@ import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +24,9 @@ import java.util.concurrent.CompletableFuture;
  * <p>A release takes its Leases one after the other. To avoid a deadlock with it, or with another failover, Leases are
  * not kept while another process holds one of the others.
  *
+ * <p>A release also keeps the Leases of the clusters that it has finished, possibly for hours, while it waits in a
+ * cluster that is lost. It does not work in those clusters, so a move does not wait for their Leases.
+ *
  * <p>Threads: everything on the failover's own executor.
  */
 final class AppLocks {
@@ -29,12 +36,17 @@ final class AppLocks {
     /** The Leases of a killed run expire at nearly the same time, so the first one is kept for a moment. */
     private static final Duration PARTIAL_HOLD = Duration.ofSeconds(4);
 
+    /** A release that works in a cluster labels the Deployment within this time after it has taken the Lease. */
+    private static final Duration IDLE_RELEASE = Duration.ofSeconds(8);
+
     private final AppKey app;
     private final SortedMap<String, Cluster> clusters;
     private final MoveContext context;
     private final Runnable onAcquired;
     private final SortedMap<String, LeaseKeeper> keepers = new TreeMap<>();
     private final List<CompletableFuture<Void>> deletions = new ArrayList<>();
+    private final Map<String, Duration> heldByReleaseSince = new HashMap<>();
+    private final Set<String> heldByIdleRelease = new HashSet<>();
     private Duration partialSince;
     private String lastFailure = "";
 
@@ -46,7 +58,10 @@ final class AppLocks {
         this.onAcquired = onAcquired;
     }
 
-    /** Starts or continues to acquire the Leases, and returns whether all are held. */
+    /**
+     * Starts or continues to acquire the Leases, and returns whether all are held. Call it only if no Deployment has the
+     * label of a release.
+     */
     boolean acquire() {
         keepers.values().removeIf(keeper -> {
             if (keeper.lost()) {
@@ -54,6 +69,7 @@ final class AppLocks {
             }
             return keeper.lost();
         });
+        List.copyOf(keepers.keySet()).forEach(this::skipIdleRelease);
         if (isBlocked()) {
             yieldHeld();
         } else {
@@ -83,6 +99,8 @@ final class AppLocks {
     CompletableFuture<Void> release() {
         keepers.values().forEach(keeper -> deletions.add(keeper.giveUp()));
         keepers.clear();
+        heldByReleaseSince.clear();
+        heldByIdleRelease.clear();
         deletions.removeIf(CompletableFuture::isDone);
         return CompletableFuture.allOf(deletions.toArray(CompletableFuture<?>[]::new));
     }
@@ -94,7 +112,24 @@ final class AppLocks {
     }
 
     private boolean isUnlockable(String cluster) {
-        return context.unlockable().contains(place(cluster));
+        return heldByIdleRelease.contains(cluster) || context.unlockable().contains(place(cluster));
+    }
+
+    private void skipIdleRelease(String cluster) {
+        LeaseKeeper keeper = keepers.get(cluster);
+        if (!keeper.isWaiting() || keeper.other().startsWith(LeaseKeeper.FAILOVER_HOLDER)) {
+            heldByReleaseSince.remove(cluster);
+            return;
+        }
+        Duration now = context.scheduler().elapsed();
+        if (now.minus(heldByReleaseSince.computeIfAbsent(cluster, first -> now)).compareTo(IDLE_RELEASE) >= 0) {
+            keeper.detach();
+            keepers.remove(cluster);
+            heldByIdleRelease.add(cluster);
+            context.log()
+                    .accept(app.words() + ": continues without the Lease in " + cluster + ", because its holder "
+                            + keeper.other() + " has no release in progress there");
+        }
     }
 
     private String place(String cluster) {

@@ -26,8 +26,8 @@ final class Obstacles {
         String release = Workloads.label(site.deployment(), ReleaseLabels.RELEASE);
         return release.isEmpty()
                 ? Optional.empty()
-                : Optional.of("release " + release + " of it is under way in " + site.cluster()
-                        + "; let it end, or abort it");
+                : Optional.of(
+                        "release " + release + " is in progress in " + site.cluster() + ". Wait for it, or abort it");
     }
 
     /** A HorizontalPodAutoscaler that does not allow so many pods. */

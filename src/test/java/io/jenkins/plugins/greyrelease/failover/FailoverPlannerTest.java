@@ -116,7 +116,7 @@ class FailoverPlannerTest {
                 .containsExactly(
                         "shop/cart from gd9-a: nh-a: horizontalpodautoscaler/cart allows 6 pods, and it needs 8; raise"
                                 + " its maxReplicas",
-                        "shop/web from gd9-a: release x7f2a of it is under way in gd9-a; let it end, or abort it");
+                        "shop/web from gd9-a: release x7f2a is in progress in gd9-a. Wait for it, or abort it");
     }
 
     @Test

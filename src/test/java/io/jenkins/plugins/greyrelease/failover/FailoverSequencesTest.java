@@ -344,6 +344,26 @@ class FailoverSequencesTest {
     }
 
     @Test
+    void aReleaseThatWaitsInTheLostClusterDoesNotDelayTheFailover() {
+        sites.app(APP, 4, 2, 0).started();
+        sites.run("east", "west", Map.of("note", true));
+        sites.rig.judge = batch -> batch.places().get(0).cluster().equals("west")
+                ? CompletableFuture.completedFuture(new Verdict.Passed())
+                : new CompletableFuture<>();
+        sites.rig.start(
+                sites.rig.specs(APP, Rig.rest()).clusters("west", "east").build());
+        sites.until(() -> sites.rig.checks.size() == 2);
+        sites.advance(Duration.ofMinutes(2));
+        assertThat(sites.rig.leases("west")).hasSize(1);
+        sites.rig.ports.get("east").down();
+
+        StepOutcome outcome = sites.run("east", "west", Map.of("timeout", "1m"));
+
+        assertThat(outcome.status()).as(sites::story).isEqualTo(Status.UNSTABLE);
+        assertThat(sites.replicas(APP).get(1)).isEqualTo(6);
+    }
+
+    @Test
     void inTheLastBatchOfAReleaseAnAppIsNotedInFullAndCannotMove() {
         sites.app(APP, 4, 2, 0).started();
         sites.rig.judge = batch -> sites.rig.checks.size() < 2
@@ -357,7 +377,7 @@ class FailoverSequencesTest {
 
         assertThat(MoveLabels.noted(sites.server("west").get(Kind.DEPLOYMENT, Rig.NS, APP), "east"))
                 .hasValue(4);
-        assertThat(sites.run("east", "west", Map.of()).message()).contains("of it is under way in east");
+        assertThat(sites.run("east", "west", Map.of()).message()).contains("is in progress in east");
     }
 
     @Test

@@ -131,7 +131,7 @@ final class LeaseWait {
             listener.accept(new RolloutEvent.Wrote(
                     ReleaseEvent.Kind.WROTE,
                     "waits: " + holder + " drives release " + other
-                            + ", which is this very version and plan; goes on here when that one has ended"
+                            + ", which is this very version and plan; continues here when that release has ended"
                             + (other.equals(release)
                                     ? ", or once its Lease has not changed for " + LeaseKeeper.DURATION.toSeconds()
                                             + " s"
