@@ -39,12 +39,13 @@ class FailoverRehearsalTest {
 
     @Test
     void whereItIsOnlyCutOff() {
-        shell.rehearse(jenkinsfile, "--fault", "cluster-down=gd9@5m");
+        assertThat(shell.rehearse(jenkinsfile, "--fault", "cluster-down=gd9@5m"))
+                .isEqualTo(ExitCodes.OPEN);
 
         assertThat(shell.out()).contains("nh: 0 -> 20 pods", "1 app always had pods that serve");
         assertThat(shell.out())
                 .as("what is left to do")
-                .contains("As soon as the old one answers, run the same again", "ran to its end and is unstable");
+                .contains("As soon as the old one answers, run the same again", "Finished: UNSTABLE");
     }
 
     @Test

@@ -76,7 +76,8 @@ class MissedReleaseTest {
         assertThat(shell.err()).contains("not every cluster answers", " --earlier");
         assertThat(grey("down", "run --earlier --batches rest --no-check --app shop/cart"))
                 .as(shell::out)
-                .isEqualTo(ExitCodes.OK);
+                .isEqualTo(ExitCodes.OPEN);
+        assertThat(shell.out()).contains("gd9-b could not be reached and was not rolled back");
         assertThat(grey("up", "run --app shop/cart --image cart:3 --batches rest --no-check --without gd9-b"))
                 .as(shell::out)
                 .isEqualTo(ExitCodes.OK);
