@@ -27,6 +27,7 @@ public final class MoveLabels {
     private static final String GUEST_PODS = "from.grey-release/";
     private static final String GUEST_ID = "move.grey-release/";
     private static final String GUEST_VIA = "via.grey-release/";
+    private static final String GUEST_BASELINE = "baseline.grey-release/";
     private static final String CLAIM = "claim.grey-release/";
     private static final String NOTE = "noted.grey-release/";
 
@@ -34,7 +35,7 @@ public final class MoveLabels {
     private static final String FORMAT_2_TURN = "turn.grey-release/";
 
     private static final List<String> STATE =
-            List.of(BASELINE, MOVED_TO, GUEST_PODS, GUEST_ID, GUEST_VIA, CLAIM, FORMAT_2_TURN);
+            List.of(BASELINE, MOVED_TO, GUEST_PODS, GUEST_ID, GUEST_VIA, GUEST_BASELINE, CLAIM, FORMAT_2_TURN);
 
     private MoveLabels() {}
 
@@ -60,7 +61,11 @@ public final class MoveLabels {
                         .map(turn -> Turn.parse(turn).id()))
                 .filter(found -> !found.isEmpty())
                 .orElse("unknown");
-        return new Guest(id, Workloads.number(app, GUEST_PODS + home, 0), label(app, GUEST_VIA + home));
+        return new Guest(
+                id,
+                Workloads.number(app, GUEST_PODS + home, 0),
+                label(app, GUEST_VIA + home),
+                Workloads.number(app, GUEST_BASELINE + home, 0));
     }
 
     private static int baseline(Deployment app, Placement shares, boolean autoscaled) {
@@ -90,6 +95,9 @@ public final class MoveLabels {
             labels.put(GUEST_PODS + home, Integer.toString(guest.pods()));
             labels.put(GUEST_ID + home, guest.id());
             guest.via().ifPresent(via -> labels.put(GUEST_VIA + home, via));
+            if (guest.homeBaseline() > 0) {
+                labels.put(GUEST_BASELINE + home, Integer.toString(guest.homeBaseline()));
+            }
         });
         state.claims().forEach((home, turn) -> labels.put(CLAIM + home, turn.label()));
         return new DeploymentBuilder(seen)

@@ -36,10 +36,11 @@ public record Placement(
      *
      * @param id stays the same until the share leaves this cluster
      * @param via the cluster that passed the share on; empty if the share came from its home
+     * @param homeBaseline a copy of the home's baseline, in case the home loses its labels; 0 if the home was off
      */
-    public record Guest(String id, int pods, Optional<String> via) {
+    public record Guest(String id, int pods, Optional<String> via, int homeBaseline) {
         Guest withPods(int count) {
-            return new Guest(id, count, via);
+            return new Guest(id, count, via, homeBaseline);
         }
     }
 

@@ -90,22 +90,36 @@ public record Transfer(
         Placement after = before;
         for (Map.Entry<String, Integer> share : shares.entrySet()) {
             if (!share.getKey().equals(receiver)) {
-                after = withGuest(after, share.getKey(), share.getValue(), id);
+                after = withGuest(after, share.getKey(), share.getValue(), homeBaseline(source, share.getKey()), id);
             }
         }
         if (shares.containsKey(receiver)) {
-            after = withOwnShare(after, shares, target);
+            after = withOwnShare(
+                    after.withBaseline(Math.max(after.baseline(), homeBaseline(source, receiver))), shares, target);
         }
         return scope == Scope.EVERYTHING ? withoutDoubleCount(source.orElseThrow(), before, after) : after;
     }
 
-    private Placement withGuest(Placement state, String home, int pods, String id) {
-        Guest known = state.guests().get(home);
-        if (known != null) {
-            return state.withGuest(home, known.withPods(Math.max(known.pods(), pods)));
-        }
+    /** The baseline of a share's home as the giver knows it; 0 if it does not. */
+    private int homeBaseline(Optional<AppSite> source, String home) {
+        return source.map(AppSite::observed)
+                .flatMap(state -> home.equals(giver)
+                        ? Optional.of(state.baseline())
+                        : Optional.ofNullable(state.guests().get(home)).map(Guest::homeBaseline))
+                .orElse(0);
+    }
+
+    private Placement withGuest(Placement state, String home, int pods, int homeBaseline, String id) {
         boolean isPassedOn = scope != Scope.PLANNED && !home.equals(giver);
-        return state.withGuest(home, new Guest(id, pods, isPassedOn ? Optional.of(giver) : Optional.empty()));
+        Guest known = state.guests()
+                .getOrDefault(home, new Guest(id, 0, isPassedOn ? Optional.of(giver) : Optional.empty(), 0));
+        return state.withGuest(
+                home,
+                new Guest(
+                        known.id(),
+                        Math.max(known.pods(), pods),
+                        known.via(),
+                        homeBaseline > 0 ? homeBaseline : known.homeBaseline()));
     }
 
     private Placement withOwnShare(Placement state, Map<String, Integer> shares, AppSite target) {

@@ -267,6 +267,19 @@ class FailoverSequencesTest {
     }
 
     @Test
+    void aSourceWhoseDeploymentWasReplacedGetsAllItsPodsBack() {
+        sites.app(APP, 4, 2, 0).started();
+        sites.move("east", "west");
+        sites.patch("east", Kind.DEPLOYMENT, APP, """
+                {"spec": {"replicas": 1}, "metadata": {"labels":
+                  {"failover.grey-release/pods": null, "failover.grey-release/to": null}}}""");
+
+        sites.back("east", "west");
+
+        assertRestored(4, 2, 0);
+    }
+
+    @Test
     void aSecondRunRestoresPodsThatAGitOpsResetHasRemoved() {
         sites.app(APP, 4, 0, 0).started();
         sites.move("east", "west");

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /** Recognizes the labels of failovers. It shares no code with them, so that a bug there cannot hide itself. */
 final class FailoverLabels {
 
-    private static final Pattern STATE = Pattern.compile("(failover|from|move|via|claim|turn)\\.grey-release/.*");
+    private static final Pattern STATE =
+            Pattern.compile("(failover|from|move|via|baseline|claim|turn)\\.grey-release/.*");
     private static final String NOTE = "noted.grey-release/";
     private static final String GUEST = "from.grey-release/";
 
@@ -31,7 +32,16 @@ final class FailoverLabels {
 
     /** The sum of the pod counts that labels record for other clusters, as notes or as open moves. */
     static int recordedPods(HasMetadata object) {
-        return select(object, key -> key.startsWith(NOTE) || key.startsWith(GUEST)).values().stream()
+        return sum(notes(object)) + guestPods(object);
+    }
+
+    /** The pods of the open moves that the object records. */
+    static int guestPods(HasMetadata object) {
+        return sum(select(object, key -> key.startsWith(GUEST)));
+    }
+
+    private static int sum(Map<String, String> labels) {
+        return labels.values().stream()
                 .filter(value -> value.matches("\\d{1,6}"))
                 .mapToInt(Integer::parseInt)
                 .sum();
