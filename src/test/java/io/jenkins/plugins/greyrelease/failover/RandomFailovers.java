@@ -2,8 +2,11 @@ package io.jenkins.plugins.greyrelease.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.Release;
+import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess.Moment;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /** One sequence of {@link RandomFailoversTest}. The seed decides everything. */
 final class RandomFailovers {
@@ -72,6 +76,13 @@ final class RandomFailovers {
                 sites.load(cluster, APP, 10 + random.nextInt(300));
             }
         }
+        sites.rig.judge = batch -> {
+            CompletableFuture<Verdict> verdict = new CompletableFuture<>();
+            Verdict result =
+                    random.nextInt(6) == 0 ? new Verdict.Rejected("the check has failed") : new Verdict.Passed();
+            sites.rig.time.after(Duration.ofSeconds(random.nextInt(60)), () -> verdict.complete(result));
+            return verdict;
+        };
         sites.started();
         sites.note("starts with " + sites.replicas(APP) + (hasLeasePermission ? "" : ", without Leases"));
     }
@@ -149,11 +160,24 @@ final class RandomFailovers {
         }
     }
 
+    /** A tool that replaces objects, and does not patch them, also removes our labels. */
     private void resetByGitOps(String cluster) {
-        sites.scale(cluster, APP, inGit.get(cluster));
+        boolean replaces = random.nextInt(3) == 0;
+        reset(cluster, Kind.DEPLOYMENT, "replicas", inGit.get(cluster), replaces);
         if (!sites.server(cluster).list(Kind.HPA, ThreeSites.NS, null).isEmpty()) {
-            sites.patch(cluster, Kind.HPA, APP, "{\"spec\":{\"minReplicas\":1}}");
+            reset(cluster, Kind.HPA, "minReplicas", 1, replaces);
         }
+    }
+
+    private void reset(String cluster, Kind<?> kind, String field, int value, boolean removesLabels) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("spec").put(field, value);
+        if (removesLabels) {
+            TwoSites.marks(sites.server(cluster).get(kind, ThreeSites.NS, APP)).stream()
+                    .filter(key -> key.contains(".grey-release/"))
+                    .forEach(patch.putObject("metadata").putObject("labels")::putNull);
+        }
+        sites.patch(cluster, kind, APP, patch.toString());
     }
 
     private void disturb(String cluster) {

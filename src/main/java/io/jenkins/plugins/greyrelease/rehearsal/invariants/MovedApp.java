@@ -182,7 +182,10 @@ final class MovedApp {
         demand += isRelabelled
                 ? FailoverSite.desired(after)
                 : Math.max(0, FailoverSite.desired(after) - FailoverSite.desired(before));
+        // A client that removes the record of guests has removed them, even if it starts other pods in their place.
+        int withoutRemovedGuests = floor - (FailoverLabels.guestPods(before) - FailoverLabels.guestPods(after));
         recount(cluster);
+        floor = Math.min(floor, withoutRemovedGuests);
         boolean isAutoscaling = sites.get(cluster).hpa().isPresent()
                 && FailoverSite.desired(before) > 0
                 && FailoverSite.desired(after) > 0;
