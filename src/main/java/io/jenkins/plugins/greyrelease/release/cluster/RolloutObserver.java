@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.cluster;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
@@ -9,6 +10,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.traffic.AppRoutes;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -22,6 +24,7 @@ final class RolloutObserver {
     private final RolloutTerms terms;
     private final Consumer<RolloutEvent> listener;
     private volatile AppSnapshot last;
+    private ObjectMeta newest;
     private int desired = -1;
     private boolean told;
     private String asked = "";
@@ -36,7 +39,9 @@ final class RolloutObserver {
         last = seen;
         Optional<Deployment> held =
                 seen.stable().filter(s -> terms.release().equals(Workloads.label(s, ReleaseLabels.RELEASE)));
-        int wanted = held.map(s -> Workloads.desired(s, terms)).orElse(desired);
+        int wanted = held.filter(this::isCurrent)
+                .map(s -> Workloads.desired(s, terms))
+                .orElse(desired);
         if (wanted >= 0 && wanted != desired) {
             desired = wanted;
             listener.accept(new RolloutEvent.Wants(wanted));
@@ -58,6 +63,20 @@ final class RolloutObserver {
             listener.accept(new RolloutEvent.Asked(asks));
         }
         listener.accept(new RolloutEvent.Looked());
+    }
+
+    /** After an outage, the cache lags behind live reads. Its replicas must not undo what a live read has reported. */
+    private boolean isCurrent(Deployment stable) {
+        ObjectMeta seen = stable.getMetadata();
+        if (newest != null && Objects.equals(newest.getUid(), seen.getUid()) && generation(seen) < generation(newest)) {
+            return false;
+        }
+        newest = seen;
+        return true;
+    }
+
+    private static long generation(ObjectMeta metadata) {
+        return Objects.requireNonNullElse(metadata.getGeneration(), 0L);
     }
 
     /** See {@link AppRoutes#share}. */

@@ -275,6 +275,10 @@ final class RolloutReconciler {
     }
 
     private void act(RolloutAction move, boolean live) {
+        if (busy || closed) {
+            // Reporting the snapshot has changed the goal, and a nested reconciliation has already acted on it.
+            return;
+        }
         if (lockedByOther == lockout.isActive()) {
             carryOut(move, live);
         } else if (!live) {
