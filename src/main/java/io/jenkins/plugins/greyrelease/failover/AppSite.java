@@ -74,6 +74,11 @@ record AppSite(String cluster, Deployment deployment, Optional<HorizontalPodAuto
         return shares;
     }
 
+    /** Whether the autoscaler still has the minimum of a move that the Deployment no longer records. */
+    boolean hasLeftoverMinimum() {
+        return hpa.filter(GuestMinimum::isRaised).isPresent() && recorded().isAtRest();
+    }
+
     /** The most pods that the autoscaler allows. */
     int maxReplicas() {
         return hpa.map(found -> found.getSpec().getMaxReplicas()).orElse(Integer.MAX_VALUE);

@@ -31,13 +31,18 @@ public final class GuestMinimum {
         return state.claims().isEmpty() ? withGuests : Math.max(withGuests, state.required());
     }
 
-    /** The autoscaler with the minimum for this state, and with {@code own} recorded as the owner's minimum. */
-    public static HorizontalPodAutoscaler derived(HorizontalPodAutoscaler hpa, int own, Placement state) {
+    /** The autoscaler with a new minimum of its owner. If a minimum is recorded, the new one replaces it. */
+    public static HorizontalPodAutoscaler withOwn(HorizontalPodAutoscaler hpa, int own, Placement state) {
+        return derived(hpa, own, state, isRaised(hpa));
+    }
+
+    private static HorizontalPodAutoscaler derived(
+            HorizontalPodAutoscaler hpa, int own, Placement state, boolean keepsLabels) {
         int minimum = Math.min(needed(own, state), hpa.getSpec().getMaxReplicas());
         Map<String, String> labels =
                 new TreeMap<>(Objects.requireNonNullElse(hpa.getMetadata().getLabels(), Map.of()));
         labels.keySet().removeAll(Set.of(OWN, RAISED));
-        if (!state.guests().isEmpty() || minimum != own) {
+        if (keepsLabels || !state.guests().isEmpty() || minimum != own) {
             labels.put(OWN, Integer.toString(own));
             labels.put(RAISED, Integer.toString(minimum));
         }
@@ -53,7 +58,7 @@ public final class GuestMinimum {
 
     /** The autoscaler as it must be in this state; empty if it needs no write. */
     public static Optional<HorizontalPodAutoscaler> write(HorizontalPodAutoscaler hpa, Placement state) {
-        return Optional.of(derived(hpa, own(hpa), state))
+        return Optional.of(derived(hpa, own(hpa), state, false))
                 .filter(wanted -> current(wanted) != current(hpa)
                         || !Workloads.label(wanted, OWN).equals(Workloads.label(hpa, OWN)));
     }

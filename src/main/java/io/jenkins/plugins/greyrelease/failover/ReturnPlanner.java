@@ -47,7 +47,7 @@ final class ReturnPlanner {
         if (hosts.stream().noneMatch(host -> host.recorded().holds(home))) {
             survey.receiving(app).stream()
                     .filter(site -> site.cluster().equals(home))
-                    .forEach(site -> withoutOpenMove(app, site.recorded(), hosts));
+                    .forEach(site -> withoutOpenMove(app, site, hosts));
         }
     }
 
@@ -63,19 +63,18 @@ final class ReturnPlanner {
         return homes;
     }
 
-    private void withoutOpenMove(AppKey app, Placement home, List<AppSite> hosts) {
+    private void withoutOpenMove(AppKey app, AppSite site, List<AppSite> hosts) {
+        Placement home = site.recorded();
         if (home.movedTo().isPresent()) {
             fromLostRecord(app, home, home.movedTo().get(), hosts);
             return;
         }
-        // A return that was killed after its last scaling has left a claim, and possibly a raised minimum.
-        boolean isClaimed = home.claims().containsKey(home.cluster());
+        // Runs that were killed may have left claims or a raised minimum.
+        boolean isUnfinished = home.claims().containsKey(home.cluster()) || site.hasLeftoverMinimum();
         hosts.stream()
-                .filter(host -> host.recorded().claims().containsKey(home.cluster())
-                        || isClaimed
-                                && host.hpa().filter(GuestMinimum::isRaised).isPresent())
+                .filter(host -> host.recorded().claims().containsKey(home.cluster()) || host.hasLeftoverMinimum())
                 .findFirst()
-                .or(() -> hosts.stream().filter(host -> isClaimed).findFirst())
+                .or(() -> hosts.stream().filter(host -> isUnfinished).findFirst())
                 .filter(host -> home.baseline() > 0)
                 .ifPresent(host -> add(app, ownShare(Scope.PLANNED, host.cluster(), home)));
     }

@@ -244,6 +244,19 @@ class FailoverSequencesTest {
     }
 
     @Test
+    void aReturnRestoresAMinimumThatKilledRunsHaveLeft() {
+        sites.app(APP, 4, 2, 0).started();
+        sites.end(sites.hpaPolicy(APP, EAST, 4, 20));
+        sites.patch("east", Kind.HPA, APP, """
+                {"metadata": {"labels": {"failover.grey-release/min": "1", "failover.grey-release/raised": "4"}}}""");
+
+        sites.back("east", "west");
+
+        assertThat(sites.minimum("east", APP)).isEqualTo(1);
+        assertRestored(4, 2, 0);
+    }
+
+    @Test
     void aMinimumThatAUserSetsDuringAFailoverStays() {
         sites.app(APP, 4, 2, 0).started();
         sites.end(sites.hpaPolicy(APP, WEST, 2, 20));

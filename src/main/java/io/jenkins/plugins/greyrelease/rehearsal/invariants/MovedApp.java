@@ -142,6 +142,8 @@ final class MovedApp {
         floor = totalCapacity();
         demand = Math.max(demand, total);
         boolean wasAtRest = FailoverLabels.state(before).isEmpty()
+                && sites.get(written).hpa().stream()
+                        .allMatch(hpa -> FailoverLabels.state(hpa).isEmpty())
                 && sites.entrySet().stream()
                         .allMatch(site ->
                                 site.getKey().equals(written) || site.getValue().isAtRest());

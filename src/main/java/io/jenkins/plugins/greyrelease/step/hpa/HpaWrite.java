@@ -54,7 +54,7 @@ record HpaWrite(
                     + " after a failover. Raise max, or return the app first"));
         }
         HorizontalPodAutoscaler wanted =
-                GuestMinimum.derived(policy.wanted(present), policy.rules().min(), placement);
+                GuestMinimum.withOwn(policy.wanted(present), policy.rules().min(), placement);
         return write(cluster, present, wanted, WriteOptions.DRY_RUN).thenApply(admitted -> {
             List<String> remarks = new ArrayList<>(seen.remarks(policy));
             if (minimum != policy.rules().min()) {
