@@ -27,12 +27,12 @@ record AppSite(String cluster, Deployment deployment, Optional<HorizontalPodAuto
         return Math.max(replicas(), Workloads.number(deployment, ReleaseLabels.DESIRED, 0));
     }
 
-    /** The available pods according to the status; 0 while the status describes an earlier spec. */
+    /** The available pods that will stay, according to the status; 0 while the status describes an earlier spec. */
     int available() {
         DeploymentStatus status = deployment.getStatus();
         return status == null || !Workloads.observed(deployment)
                 ? 0
-                : Objects.requireNonNullElse(status.getAvailableReplicas(), 0);
+                : Math.min(replicas(), Objects.requireNonNullElse(status.getAvailableReplicas(), 0));
     }
 
     /** The state in the labels. */
