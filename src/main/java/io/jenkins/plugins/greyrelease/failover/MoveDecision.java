@@ -215,10 +215,21 @@ final class MoveDecision {
                 .map(source -> {
                     Placement state = transfer.given(source);
                     // The minimum goes first, or the autoscaler would start the pods again.
-                    return minimum(Purpose.LOWER, source, state)
+                    return copyBaseline(transfer, source, state)
+                            .or(() -> minimum(Purpose.LOWER, source, state))
                             .orElseGet(() ->
                                     write(Purpose.LOWER, source, state, Math.min(source.replicas(), state.required())));
                 });
+    }
+
+    /** The copy is made last, because until then the giver's replicas are its baseline, and a user may change them. */
+    private Optional<MoveStep> copyBaseline(Transfer transfer, AppSite source, Placement given) {
+        AppSite target = view.receiver(transfer);
+        Placement state = target.recorded();
+        return Optional.ofNullable(state.guests().get(source.cluster()))
+                .filter(guest -> given.isMovedTo(target.cluster()) && guest.homeBaseline() != given.baseline())
+                .map(guest -> state.withGuest(source.cluster(), guest.withHomeBaseline(given.baseline())))
+                .map(copied -> write(Purpose.LOWER, target, copied, target.replicas()));
     }
 
     private Optional<MoveStep> first(Function<Transfer, Optional<MoveStep>> step) {

@@ -33,7 +33,7 @@ sealed interface MoveStep {
         CLAIM,
         /** Starts or keeps pods in the receiver. */
         RAISE,
-        /** Removes pods from the giver. */
+        /** Removes pods from the giver, or prepares that. */
         LOWER,
         /** Removes the claims. Only such writes follow. */
         CLEAN_UP

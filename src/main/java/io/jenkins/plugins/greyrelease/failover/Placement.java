@@ -36,9 +36,14 @@ public record Placement(
      *
      * @param id stays the same until the share leaves this cluster
      * @param via the cluster that passed the share on; empty if the share came from its home
-     * @param homeBaseline a copy of the home's baseline, in case the home loses its labels; 0 if the home was off
+     * @param homeBaseline a copy of the home's baseline, in case the home loses its labels; 0 until the home is scaled
+     *     down
      */
     public record Guest(String id, int pods, Optional<String> via, int homeBaseline) {
+        Guest withHomeBaseline(int baseline) {
+            return new Guest(id, pods, via, baseline);
+        }
+
         Guest withPods(int count) {
             return new Guest(id, count, via, homeBaseline);
         }

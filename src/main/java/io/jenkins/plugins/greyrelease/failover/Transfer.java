@@ -100,12 +100,9 @@ public record Transfer(
         return scope == Scope.EVERYTHING ? withoutDoubleCount(source.orElseThrow(), before, after) : after;
     }
 
-    /** The baseline of a share's home as the giver knows it; 0 if it does not. */
-    private int homeBaseline(Optional<AppSite> source, String home) {
-        return source.map(AppSite::observed)
-                .flatMap(state -> home.equals(giver)
-                        ? Optional.of(state.baseline())
-                        : Optional.ofNullable(state.guests().get(home)).map(Guest::homeBaseline))
+    private static int homeBaseline(Optional<AppSite> source, String home) {
+        return source.map(site -> site.recorded().guests().get(home))
+                .map(Guest::homeBaseline)
                 .orElse(0);
     }
 

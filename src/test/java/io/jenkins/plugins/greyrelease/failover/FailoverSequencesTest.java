@@ -293,6 +293,19 @@ class FailoverSequencesTest {
     }
 
     @Test
+    void aSourceThatAUserScalesDownAfterAnInterruptedMoveStaysSo() {
+        sites.app(APP, 4, 2, 0).started();
+        ThreeSites.Run run = sites.start(new ControllerProcess(), EAST, WEST, Map.of());
+        sites.advance(Duration.ofSeconds(5));
+        run.process().die();
+        sites.scale("east", APP, 3);
+
+        sites.back("east", "west");
+
+        assertRestored(3, 2, 0);
+    }
+
+    @Test
     void aSecondRunRestoresPodsThatAGitOpsResetHasRemoved() {
         sites.app(APP, 4, 0, 0).started();
         sites.move("east", "west");
