@@ -59,8 +59,8 @@ final class AppLocks {
     }
 
     /**
-     * Starts or continues to acquire the Leases, and returns whether all are held. Call it only if no Deployment has the
-     * label of a release.
+     * Starts or continues to acquire the Leases, and returns whether all are held. Call it only if no Deployment has
+     * the label of a release.
      */
     boolean acquire() {
         keepers.values().removeIf(keeper -> {
