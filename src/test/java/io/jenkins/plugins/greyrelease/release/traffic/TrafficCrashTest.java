@@ -108,6 +108,8 @@ class TrafficCrashTest {
                     .extracting(gateway -> gateway.route().get("spec"))
                     .isEqualTo(before);
         }
-        assertThat(died).isGreaterThan(rejected ? 4 : 10);
+        // The rollback of one cluster has eight writes, so its process is killed four times.
+        int fewestInRollback = clusters.length == 1 ? 4 : 5;
+        assertThat(died).isGreaterThanOrEqualTo(rejected ? fewestInRollback : 11);
     }
 }
