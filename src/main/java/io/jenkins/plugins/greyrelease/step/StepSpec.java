@@ -37,6 +37,11 @@ public record StepSpec(
                 : Optional.empty();
     }
 
+    /** Whether the parameter for a single unnamed argument may also be left out. */
+    public boolean hasOptionalSole() {
+        return parameters.stream().anyMatch(each -> !each.required() && sole.equals(Optional.of(each.name())));
+    }
+
     /** The parameters' names, in order. */
     public List<String> names() {
         return parameters.stream().map(Parameter::name).toList();

@@ -48,9 +48,22 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
      */
     record Unknown(List<String> names, Object value) {}
 
+    /**
+     * Declarative's validator accepts an unnamed argument only for a parameter that it then demands in every call. No
+     * step class can therefore pass it with both {@code metricGate('errors')} and {@code metricGate(measure: '1m')}.
+     * Such a step reports a different name to the validator, which skips calls of steps that it does not know. The step
+     * checks its arguments when it starts, as in a scripted Pipeline.
+     */
     @Override
     public final String getFunctionName() {
-        return spec.name();
+        boolean hidden = spec.hasOptionalSole()
+                && StackWalker.getInstance()
+                        .walk(frames -> frames.skip(1).limit(1).anyMatch(GreyStepDescriptor::isDeclarativeValidator));
+        return hidden ? getClass().getName() : spec.name();
+    }
+
+    private static boolean isDeclarativeValidator(StackWalker.StackFrame caller) {
+        return caller.getClassName().endsWith(".DescriptorLookupCache");
     }
 
     @Override

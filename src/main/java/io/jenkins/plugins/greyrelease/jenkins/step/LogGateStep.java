@@ -11,10 +11,10 @@ import org.kohsuke.stapler.DataBoundSetter;
 /** {@code logGate}: compares two versions by their logs; what each argument means says {@link LogGateSpec#LOG_GATE}. */
 public final class LogGateStep extends VersionGateStep {
 
-    /** Arguments have setters. */
+    /** @param pattern see {@link LogGateSpec#LOG_GATE} */
     @DataBoundConstructor
-    public LogGateStep() {
-        // wrong arguments are reported when the step starts
+    public LogGateStep(Object pattern) {
+        set("pattern", pattern);
     }
 
     @Override
@@ -24,11 +24,6 @@ public final class LogGateStep extends VersionGateStep {
 
     public Object getPattern() {
         return given("pattern");
-    }
-
-    @DataBoundSetter
-    public void setPattern(Object pattern) {
-        set("pattern", pattern);
     }
 
     public Object getContainer() {
@@ -50,7 +45,7 @@ public final class LogGateStep extends VersionGateStep {
 
         @Override
         protected Step step(Map<String, Object> arguments) {
-            LogGateStep step = new LogGateStep();
+            LogGateStep step = new LogGateStep(arguments.get("pattern"));
             arguments.forEach(step::set);
             return step;
         }

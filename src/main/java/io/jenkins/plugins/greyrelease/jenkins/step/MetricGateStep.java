@@ -14,10 +14,13 @@ import org.kohsuke.stapler.DataBoundSetter;
  */
 public final class MetricGateStep extends VersionGateStep {
 
-    /** No argument is needed. */
+    /**
+     * Jenkins binds an unnamed argument to the only constructor parameter. The setter of the same name keeps the
+     * parameter optional.
+     */
     @DataBoundConstructor
-    public MetricGateStep() {
-        // wrong arguments are reported when the step starts
+    public MetricGateStep(Object metric) {
+        set("metric", metric);
     }
 
     @Override
@@ -152,7 +155,7 @@ public final class MetricGateStep extends VersionGateStep {
 
         @Override
         protected Step step(Map<String, Object> arguments) {
-            MetricGateStep step = new MetricGateStep();
+            MetricGateStep step = new MetricGateStep(arguments.get("metric"));
             arguments.forEach(step::set);
             return step;
         }

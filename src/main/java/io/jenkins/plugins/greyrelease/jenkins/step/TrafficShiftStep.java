@@ -8,7 +8,6 @@ import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
 import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
-import org.kohsuke.stapler.DataBoundSetter;
 
 /**
  * {@code trafficShift}: another share of requests during a check; what each argument means says
@@ -16,10 +15,10 @@ import org.kohsuke.stapler.DataBoundSetter;
  */
 public final class TrafficShiftStep extends GreyStep {
 
-    /** No argument is needed. */
+    /** @param weight see {@link TrafficShiftSpec#TRAFFIC_SHIFT} */
     @DataBoundConstructor
-    public TrafficShiftStep() {
-        // wrong arguments are reported when the step starts
+    public TrafficShiftStep(Object weight) {
+        set("weight", weight);
     }
 
     @Override
@@ -36,11 +35,6 @@ public final class TrafficShiftStep extends GreyStep {
         return given("weight");
     }
 
-    @DataBoundSetter
-    public void setWeight(Object weight) {
-        set("weight", weight);
-    }
-
     /** Form and names. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {
@@ -51,7 +45,7 @@ public final class TrafficShiftStep extends GreyStep {
 
         @Override
         protected Step step(Map<String, Object> arguments) {
-            TrafficShiftStep step = new TrafficShiftStep();
+            TrafficShiftStep step = new TrafficShiftStep(arguments.get("weight"));
             arguments.forEach(step::set);
             return step;
         }

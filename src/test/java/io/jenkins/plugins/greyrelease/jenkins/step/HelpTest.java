@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -63,8 +64,9 @@ class HelpTest {
     @MethodSource("steps")
     void everyParameterCanBeSetAndRead(Class<? extends GreyStep> type) throws Exception {
         for (String name : spec(type).names()) {
-            GreyStep step = fresh(type, name.equals("message") ? "value" : null);
-            if (!name.equals("message")) {
+            boolean sole = spec(type).sole().equals(Optional.of(name));
+            GreyStep step = fresh(type, sole ? "value" : null);
+            if (!sole) {
                 type.getMethod("set" + capital(name), Object.class).invoke(step, "value");
             }
             assertThat(type.getMethod("get" + capital(name)).invoke(step)).isEqualTo("value");
@@ -75,8 +77,9 @@ class HelpTest {
     @ParameterizedTest
     @MethodSource("steps")
     void nothingElseCanBeSet(Class<? extends GreyStep> type) throws Exception {
-        List<String> setters = spec(type).names().stream()
-                .filter(name -> !name.equals("message"))
+        StepSpec spec = spec(type);
+        List<String> setters = spec.names().stream()
+                .filter(name -> spec.hasOptionalSole() || !spec.sole().equals(Optional.of(name)))
                 .map(name -> "set" + capital(name))
                 .toList();
         assertThat(type.getMethods())
@@ -89,9 +92,9 @@ class HelpTest {
         return fresh(type, null).spec();
     }
 
-    private static GreyStep fresh(Class<? extends GreyStep> type, Object message) throws Exception {
-        return type == ManualApprovalStep.class
-                ? new ManualApprovalStep(message)
+    private static GreyStep fresh(Class<? extends GreyStep> type, Object sole) throws Exception {
+        return type.getConstructors()[0].getParameterCount() == 1
+                ? type.getConstructor(Object.class).newInstance(sole)
                 : type.getConstructor().newInstance();
     }
 
