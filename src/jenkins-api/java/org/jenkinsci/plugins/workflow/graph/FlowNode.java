@@ -17,6 +17,10 @@ public abstract class FlowNode extends Actionable {
         throw new UnsupportedOperationException();
     }
 
+    public List<String> getAllEnclosingIds() {
+        throw new UnsupportedOperationException();
+    }
+
     public List<FlowNode> getParents() {
         throw new UnsupportedOperationException();
     }

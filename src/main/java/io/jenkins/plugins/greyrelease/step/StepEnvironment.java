@@ -81,12 +81,12 @@ public interface StepEnvironment {
         return Optional.empty();
     }
 
-    /** An environment variable of the step; empty if it is not set. */
-    default String variable(String name) {
-        return "";
+    /** The batch in whose block the step runs; empty outside the block of a release. */
+    default Optional<EnclosingBatch> batch() {
+        return Optional.empty();
     }
 
-    /** The release in whose block the step runs; empty if it runs in none. */
+    /** The release of {@link #batch}. After a restart it is empty until the release has been resumed. */
     default Optional<Release> surrounding() {
         return Optional.empty();
     }

@@ -39,8 +39,11 @@ public class FakeHost implements StepEnvironment {
     /** The workspace: path and content. */
     public final Map<String, String> files = new TreeMap<>();
 
-    /** Its environment. */
+    /** The variables that the enclosing release passed to its block; none outside a release. */
     public final Map<String, String> variables = new TreeMap<>();
+
+    /** The enclosing release; null: none, or it has not been resumed yet. */
+    public Release surrounding;
 
     /** What the step has kept. */
     public final Map<String, String> notes = new TreeMap<>();
@@ -154,8 +157,13 @@ public class FakeHost implements StepEnvironment {
     }
 
     @Override
-    public String variable(String name) {
-        return variables.getOrDefault(name, "");
+    public Optional<EnclosingBatch> batch() {
+        return EnclosingBatch.of(variables);
+    }
+
+    @Override
+    public Optional<Release> surrounding() {
+        return Optional.ofNullable(surrounding);
     }
 
     @Override

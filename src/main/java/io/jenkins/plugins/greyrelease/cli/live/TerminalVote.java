@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.approval.VoteSubject;
 import io.jenkins.plugins.greyrelease.pipeline.plugin.AnyoneMayApprove;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalNotes;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalRun;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs;
@@ -32,7 +33,7 @@ final class TerminalVote {
      * @param environment of the batch that the question is about
      */
     static TerminalVote ask(Release release, Map<String, String> environment, String person, Scheduler scheduler) {
-        VoteSubject batch = ApprovalNotes.ballot(environment);
+        VoteSubject batch = ApprovalNotes.ballot(EnclosingBatch.of(environment));
         Approval asked = ApprovalRun.begin(
                 "terminal",
                 ManualApprovalArgs.from(Map.of("message", "Go on?", "approvers", List.of(person))),

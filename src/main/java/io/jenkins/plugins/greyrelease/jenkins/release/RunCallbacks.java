@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.util.List;
 import java.util.Map;
@@ -68,9 +69,9 @@ public interface RunCallbacks {
         return Optional.empty();
     }
 
-    /** See {@link io.jenkins.plugins.greyrelease.step.StepEnvironment#variable}. */
-    default String variable(String name) {
-        return "";
+    /** See {@link io.jenkins.plugins.greyrelease.step.StepEnvironment#batch}. */
+    default Optional<EnclosingBatch> batch() {
+        return Optional.empty();
     }
 
     /** See {@link io.jenkins.plugins.greyrelease.step.StepEnvironment#ask}. */

@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.RegistryTroubles;
 import io.jenkins.plugins.greyrelease.step.RunNotifier;
@@ -106,13 +107,13 @@ final class TaskEnvironment implements StepEnvironment {
     }
 
     @Override
-    public String variable(String name) {
-        return callbacks.variable(name);
+    public Optional<EnclosingBatch> batch() {
+        return callbacks.batch();
     }
 
     @Override
     public Optional<Release> surrounding() {
-        return controller.release().apply(run.id(), variable("GREY_RELEASE"));
+        return batch().flatMap(batch -> controller.release().apply(run.id(), batch.release()));
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.jenkins.release.RunCallbacks;
 import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepTask;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
@@ -167,8 +168,8 @@ final class ErrandExecution extends StepExecution {
         }
 
         @Override
-        public String variable(String name) {
-            return surroundings().variable(name);
+        public Optional<EnclosingBatch> batch() {
+            return surroundings().batch();
         }
 
         @Override

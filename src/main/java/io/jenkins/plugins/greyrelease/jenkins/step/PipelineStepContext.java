@@ -18,6 +18,7 @@ import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceFiles;
 import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceLayers;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
 import io.jenkins.plugins.greyrelease.runtime.Printable;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.io.IOException;
@@ -120,8 +121,17 @@ record PipelineStepContext(StepContext context, String step) {
         return Optional.of(variable("NODE_NAME")).filter(name -> !name.isEmpty());
     }
 
+    /** The batch in whose block the step runs. */
+    Optional<EnclosingBatch> batch() {
+        try {
+            return ReleaseBlocks.around(context);
+        } catch (IOException | InterruptedException e) {
+            throw new RefusedException(step + " cannot determine the release that it runs in: " + e.getMessage());
+        }
+    }
+
     /** A variable of the step's environment; empty if it is not set. */
-    String variable(String name) {
+    private String variable(String name) {
         try {
             return Optional.ofNullable(context.get(EnvVars.class))
                     .map(each -> each.get(name))

@@ -73,6 +73,7 @@ final class ReleaseExecution extends StepExecution {
     }
 
     private void attend() throws IOException, InterruptedException {
+        ReleaseBlocks.add(getContext(), block);
         StepSpec spec = StepCatalog.named(step).orElseThrow();
         ManagedRelease begun =
                 ReleaseManager.get().attend(undertaking, getContext().get(Run.class), spec, arguments, new Waiting());

@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
-import hudson.EnvVars;
 import hudson.model.Run;
 import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.jenkins.approval.ApprovalsAction;
@@ -15,7 +14,6 @@ import io.jenkins.plugins.greyrelease.step.approval.ApprovalRun;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -68,11 +66,10 @@ final class RunApproval {
         if (kept.isPresent()) {
             return kept.get();
         }
-        EnvVars environment = context.get(EnvVars.class);
         Approval begins = ApprovalRun.begin(
                 id,
                 args,
-                ApprovalNotes.ballot(environment == null ? Map.of() : environment),
+                ApprovalNotes.ballot(ReleaseBlocks.around(context)),
                 ReleaseManager.get().scheduler().now());
         ApprovalsAction.keep(run, begins);
         return begins;

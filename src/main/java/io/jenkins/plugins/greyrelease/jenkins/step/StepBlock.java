@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 import hudson.model.Result;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
@@ -87,6 +88,11 @@ final class StepBlock implements Serializable {
             next = then;
             interrupt();
         }
+    }
+
+    /** The batch that the block is running for; empty if it is not running. */
+    synchronized Optional<EnclosingBatch> batch() {
+        return Optional.ofNullable(environment).flatMap(EnclosingBatch::of);
     }
 
     /** The exception of the last run; empty if it passed. */

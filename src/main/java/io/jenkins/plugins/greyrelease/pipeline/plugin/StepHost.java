@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.Interruption;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
+import io.jenkins.plugins.greyrelease.pipeline.spi.StepScope;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
 import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
 import io.jenkins.plugins.greyrelease.release.Release;
@@ -18,6 +19,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.RunReleases;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
@@ -82,13 +84,13 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     }
 
     @Override
-    public final String variable(String name) {
-        return context.env().getOrDefault(name, "");
+    public final Optional<EnclosingBatch> batch() {
+        return context.scope().batch();
     }
 
     @Override
     public final Optional<Release> surrounding() {
-        return release(variable("GREY_RELEASE"));
+        return batch().flatMap(batch -> release(batch.release()));
     }
 
     @Override
@@ -175,7 +177,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     /** A vote is bound to the batch whose check asks for it. */
     @Override
     public VoteSubject ballot() {
-        return ApprovalNotes.ballot(context.env());
+        return ApprovalNotes.ballot(batch());
     }
 
     @Override
@@ -262,7 +264,9 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     }
 
     private void run(Map<String, String> environment, String label, CompletableFuture<Verdict> verdict) {
-        BodyRun run = context.run(body, context.scope().with(environment), label, end -> {
+        StepScope scope = context.scope().with(environment);
+        StepScope inside = EnclosingBatch.of(environment).map(scope::checking).orElse(scope);
+        BodyRun run = context.run(body, inside, label, end -> {
             if (!verdict.isCancelled()) {
                 ran(environment, end);
                 verdict.complete(verdict(end));

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,12 +19,17 @@ import java.util.function.Predicate;
  * @param changes to the environment, from the outermost block to the innermost
  * @param directory relative to the workspace, empty at its root
  * @param node the agent's name, if any
+ * @param batch of the innermost release whose block this is
  */
 public record StepScope(
-        Map<String, String> agentVariables, List<Change> changes, String directory, Optional<String> node) {
+        Map<String, String> agentVariables,
+        List<Change> changes,
+        String directory,
+        Optional<String> node,
+        Optional<EnclosingBatch> batch) {
 
     /** The top of a Jenkinsfile: no agent. */
-    public static final StepScope TOP = new StepScope(Map.of(), List.of(), "", Optional.empty());
+    public static final StepScope TOP = new StepScope(Map.of(), List.of(), "", Optional.empty(), Optional.empty());
 
     /**
      * A change of one variable.
@@ -58,7 +64,7 @@ public record StepScope(
         ordered.putAll(variables);
         ordered.forEach((name, value) ->
                 more.add(new Change(name, Optional.of(value).filter(text -> !text.isEmpty() || keep.test(text)))));
-        return new StepScope(agentVariables, List.copyOf(more), directory, node);
+        return new StepScope(agentVariables, List.copyOf(more), directory, node, batch);
     }
 
     /** The names of the variables that a block around this one has removed; the set ignores case. */
@@ -76,12 +82,17 @@ public record StepScope(
 
     /** In another directory, relative to the workspace. */
     public StepScope in(String newDirectory) {
-        return new StepScope(agentVariables, changes, newDirectory, node);
+        return new StepScope(agentVariables, changes, newDirectory, node, batch);
     }
 
     /** On an agent that has these variables. */
     public StepScope on(String newNode, Map<String, String> variables) {
-        return new StepScope(Map.copyOf(variables), changes, "", Optional.of(newNode));
+        return new StepScope(Map.copyOf(variables), changes, "", Optional.of(newNode), batch);
+    }
+
+    /** In the block of a release, for this batch. */
+    public StepScope checking(EnclosingBatch newBatch) {
+        return new StepScope(agentVariables, changes, directory, node, Optional.of(newBatch));
     }
 
     /**

@@ -5,9 +5,9 @@ import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.approval.ApprovalJson;
 import io.jenkins.plugins.greyrelease.approval.VoteSubject;
 import io.jenkins.plugins.greyrelease.release.Release.ApprovalNote;
-import io.jenkins.plugins.greyrelease.step.release.BatchEnvironment;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Connects approvals with their release. */
@@ -17,10 +17,17 @@ public final class ApprovalNotes {
     /**
      * What a vote is for.
      *
-     * @param environment of the step; outside of a release's block a vote belongs to no release
+     * @param batch empty: the vote belongs to no release
      */
-    public static VoteSubject ballot(Map<String, String> environment) {
-        return BatchEnvironment.ballot(environment);
+    public static VoteSubject ballot(Optional<EnclosingBatch> batch) {
+        return batch.map(each -> new VoteSubject(
+                        each.release(),
+                        each.app(),
+                        each.plan(),
+                        each.image(),
+                        each.batch() + "/" + each.batches(),
+                        String.join(" ", each.clusters())))
+                .orElse(VoteSubject.NONE);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,8 +68,7 @@ record BatchTraffic(StepEnvironment host, List<BatchVersions> versions, String s
     }
 
     private int batch() {
-        String batch = host.variable("GREY_BATCH");
-        return batch.matches("[1-9][0-9]{0,8}") ? Integer.parseInt(batch) : 1;
+        return host.batch().map(EnclosingBatch::batch).orElse(1);
     }
 
     private static Double routed(Release release, String cluster) {
@@ -95,8 +95,7 @@ record BatchTraffic(StepEnvironment host, List<BatchVersions> versions, String s
 
     /** Whether it is certain that there is nothing to compare with. */
     boolean hasNoReference() {
-        boolean resuming =
-                !host.variable("GREY_RELEASE").isEmpty() && host.surrounding().isEmpty();
+        boolean resuming = host.batch().isPresent() && host.surrounding().isEmpty();
         return !resuming
                 && versions.stream()
                         .allMatch(each ->

@@ -2,7 +2,10 @@ package io.jenkins.plugins.greyrelease.step.gate;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Both versions of the app in one cluster of a batch, as the variables of the batch's block name them.
+ * Both versions of the app in one cluster of a batch.
  *
  * @param stable labels of the old version's pods
  * @param canary and of the new one's
@@ -18,24 +21,33 @@ import java.util.stream.IntStream;
 record BatchVersions(String cluster, Map<String, String> stable, Map<String, String> canary) {
     private static final String HASH = "pod-template-hash";
 
-    /** Said where {@link #of} finds none. */
-    static final String NONE = "there are no two versions to compare: call it in the block of canaryBatch or blueGreen";
+    private static final String NONE =
+            "there are no two versions to compare: call it in the block of canaryBatch or blueGreen";
 
-    /** One for each cluster; none outside of such a block. */
-    static List<BatchVersions> of(StepEnvironment host) {
-        List<String> clusters = words(host, "GREY_CLUSTER");
-        List<String> stable = words(host, "GREY_STABLE_SELECTOR");
-        List<String> canary = words(host, "GREY_SELECTOR");
-        return clusters.size() != stable.size() || clusters.size() != canary.size()
-                ? List.of()
-                : IntStream.range(0, clusters.size())
-                        .mapToObj(i -> new BatchVersions(clusters.get(i), labels(stable.get(i)), labels(canary.get(i))))
-                        .toList();
+    /**
+     * The batch that a gate examines.
+     *
+     * @throws RefusedException outside the block of a release, or if the run may no longer use its clusters
+     */
+    static EnclosingBatch batch(StepEnvironment host, TaskRunner.Rules rules) {
+        EnclosingBatch batch = host.batch()
+                .filter(each -> each.stableSelectors().size() == each.clusters().size()
+                        && each.selectors().size() == each.clusters().size())
+                .orElseThrow(() -> new RefusedException(NONE));
+        List<String> problems = rules.problems(batch.namespace(), batch.clusters(), List.of());
+        if (!problems.isEmpty()) {
+            throw new RefusedException(String.join("\n", problems));
+        }
+        return batch;
     }
 
-    private static List<String> words(StepEnvironment host, String variable) {
-        return Arrays.stream(host.variable(variable).split(" "))
-                .filter(word -> !word.isEmpty())
+    /** One for each cluster. */
+    static List<BatchVersions> of(EnclosingBatch batch) {
+        return IntStream.range(0, batch.clusters().size())
+                .mapToObj(i -> new BatchVersions(
+                        batch.clusters().get(i),
+                        labels(batch.stableSelectors().get(i)),
+                        labels(batch.selectors().get(i))))
                 .toList();
     }
 

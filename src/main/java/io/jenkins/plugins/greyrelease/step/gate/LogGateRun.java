@@ -8,13 +8,13 @@ import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.metric.VersionCounts;
 import io.jenkins.plugins.greyrelease.metric.VersionLogs;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,6 @@ final class LogGateRun implements RunningTask {
     private final StepEnvironment host;
     private final LogGateArgs args;
     private final TaskRunner.Rules rules;
-    private final String namespace;
     private final CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
     private List<VersionLogs> places = List.of();
     private volatile GateWatch watch;
@@ -39,7 +38,6 @@ final class LogGateRun implements RunningTask {
         this.host = host;
         this.args = args;
         this.rules = rules;
-        this.namespace = host.variable("GREY_NAMESPACE");
     }
 
     @Override
@@ -49,33 +47,30 @@ final class LogGateRun implements RunningTask {
             asked.get().ask(host, outcome);
             return outcome;
         }
-        List<BatchVersions> versions = BatchVersions.of(host);
-        if (versions.isEmpty()) {
-            throw new RefusedException(BatchVersions.NONE);
-        }
-        // somebody may have set the variables himself
-        List<String> clusters = versions.stream().map(BatchVersions::cluster).toList();
-        List<String> problems = new ArrayList<>(rules.problems(namespace, clusters, List.of()));
-        clusters.stream()
+        EnclosingBatch batch = BatchVersions.batch(host, rules);
+        List<String> problems = batch.clusters().stream()
                 .filter(each -> host.fleet().member(each).isEmpty())
-                .forEach(each -> problems.add("there is no cluster " + each));
+                .map(each -> "there is no cluster " + each)
+                .toList();
         if (!problems.isEmpty()) {
             throw new RefusedException(String.join("\n", problems));
         }
         BatchTraffic traffic = new BatchTraffic(
                 host,
-                versions,
+                BatchVersions.of(batch),
                 "logGate " + args.container().orElse("") + " " + args.pattern().expression());
         if (traffic.hasNoReference()) {
             end(GateVerdict.NOT_COMPARED, List.of(VersionCounts.NONE, VersionCounts.NONE));
             return outcome;
         }
-        Futures.all(clusters.stream().map(each -> allowed(member(each))).toList())
+        Futures.all(batch.clusters().stream()
+                        .map(each -> allowed(member(each), batch.namespace()))
+                        .toList())
                 .whenComplete((all, failure) -> host.scheduler().execute(() -> {
                     if (failure != null) {
                         outcome.completeExceptionally(failure);
                     } else if (!outcome.isDone()) {
-                        begin(traffic);
+                        begin(traffic, batch.namespace());
                     }
                 }));
         return outcome;
@@ -85,7 +80,7 @@ final class LogGateRun implements RunningTask {
         return host.fleet().member(cluster).orElseThrow();
     }
 
-    private CompletableFuture<Void> allowed(FleetMember member) {
+    private CompletableFuture<Void> allowed(FleetMember member, String namespace) {
         return RightsReview.missing(member.cluster(), Role.LOG_GATE.rights(), namespace)
                 .thenAccept(lacks -> {
                     if (!lacks.isEmpty()) {
@@ -97,7 +92,7 @@ final class LogGateRun implements RunningTask {
                 });
     }
 
-    private void begin(BatchTraffic traffic) {
+    private void begin(BatchTraffic traffic, String namespace) {
         host.log("logGate: " + args.terms().words());
         places = traffic.versions().stream()
                 .map(each -> new VersionLogs(

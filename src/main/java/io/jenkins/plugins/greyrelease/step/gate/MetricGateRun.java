@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.metric.MetricServers;
 import io.jenkins.plugins.greyrelease.metric.VersionCounts;
 import io.jenkins.plugins.greyrelease.metric.VersionMetrics;
 import io.jenkins.plugins.greyrelease.metric.VersionPodNames;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
@@ -44,10 +45,7 @@ final class MetricGateRun implements RunningTask {
             asked.get().ask(host, outcome);
             return outcome;
         }
-        List<BatchVersions> versions = BatchVersions.of(host);
-        if (versions.isEmpty()) {
-            return refused(BatchVersions.NONE);
-        }
+        EnclosingBatch batch = BatchVersions.batch(host, rules);
         MetricServers servers;
         try {
             servers = MetricServers.chosen(host.services().metrics(), args.source(), args.requests());
@@ -55,29 +53,30 @@ final class MetricGateRun implements RunningTask {
             boolean none = host.services().metrics().isEmpty();
             return refused(e.getMessage() + (none ? " (" + ExternalServices.WHERE + ")" : ""));
         }
-        if (args.requests().isByService() && host.variable("GREY_PREVIEW").isEmpty()) {
+        if (args.requests().isByService() && !batch.hasServices()) {
             return refused("metrics by Service need a Service for each version, and this release has none. Give the"
                     + " release the parameter 'traffic', or use metrics by pod");
         }
         BatchTraffic traffic = new BatchTraffic(
                 host,
-                versions,
+                BatchVersions.of(batch),
                 "metricGate " + servers.name() + " " + args.requests().describe());
         if (traffic.hasNoReference()) {
             end(GateVerdict.NOT_COMPARED, VersionCounts.NONE);
         } else {
-            measure(servers, traffic);
+            measure(servers, batch, traffic);
         }
         return outcome;
     }
 
-    private void measure(MetricServers servers, BatchTraffic traffic) {
+    private void measure(MetricServers servers, EnclosingBatch batch, BatchTraffic traffic) {
         host.log("metricGate: " + args.terms().words());
         List<ClusterSpec> fleet =
                 host.fleet().members().stream().map(FleetMember::spec).toList();
-        MetricScopes scopes = new MetricScopes(servers, args.requests(), fleet, host.variable("GREY_RELEASE"));
-        List<VersionMetrics> places =
-                traffic.versions().stream().map(each -> metrics(scopes, each)).toList();
+        MetricScopes scopes = new MetricScopes(servers, args.requests(), fleet, batch.release());
+        List<VersionMetrics> places = traffic.versions().stream()
+                .map(each -> metrics(scopes, batch, each))
+                .toList();
         watch = new GateWatch(
                 args.terms(),
                 new RequestCounts(args, places, host.scheduler().now(), Optional::empty, traffic::perRequest),
@@ -88,17 +87,14 @@ final class MetricGateRun implements RunningTask {
                 .thenRun(() -> end(verdict, watch.compared().get(0))));
     }
 
-    private VersionMetrics metrics(MetricScopes scopes, BatchVersions versions) {
-        String namespace = host.variable("GREY_NAMESPACE");
+    private VersionMetrics metrics(MetricScopes scopes, EnclosingBatch batch, BatchVersions versions) {
+        String namespace = batch.namespace();
         Optional<FleetMember> member = host.fleet().member(versions.cluster());
-        // A pipeline can set the variables itself, so they do not prove that the run may read this cluster.
         Optional<ClusterPods> listed = member.filter(each -> !args.requests().isByService())
-                .filter(each -> rules.problems(namespace, List.of(each.name()), List.of())
-                        .isEmpty())
                 .map(each -> new ClusterPods(each.cluster(), namespace, versions.selectors()));
         return scopes.metrics(
                 member.map(FleetMember::spec).orElseGet(() -> ClusterSpec.simulated(versions.cluster())),
-                new VersionPodNames(namespace, host.variable("GREY_APP"), versions.stableHash(), versions.canaryHash()),
+                new VersionPodNames(namespace, batch.app(), versions.stableHash(), versions.canaryHash()),
                 listed);
     }
 

@@ -13,6 +13,7 @@ import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import java.time.Duration;
@@ -105,7 +106,8 @@ final class PodIsolation {
                 .orElseThrow(() -> rejected("has ended or is being deleted; choose another pod"));
         Pod isolated = isolated(where, pod);
         if (PodState.ready(pod) && !args.force()) {
-            List<ServingPods> groups = ServingPods.of(where, pod, host.variable("GREY_RELEASE"));
+            List<ServingPods> groups = ServingPods.of(
+                    where, pod, host.batch().map(EnclosingBatch::release).orElse(""));
             groups.stream().filter(group -> group.spare() < 0).findFirst().ifPresent(group -> {
                 throw rejected("is ready, and " + group.problem() + ", or give force: true");
             });

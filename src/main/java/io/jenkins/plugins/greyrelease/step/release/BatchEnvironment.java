@@ -1,16 +1,14 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
-import io.jenkins.plugins.greyrelease.approval.VoteSubject;
 import io.jenkins.plugins.greyrelease.release.BatchReport;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The environment variables of a batch's block, and the label of its run. */
-public final class BatchEnvironment {
+final class BatchEnvironment {
     private BatchEnvironment() {}
 
     /** The {@code GREY_*} variables; where a batch covers several clusters, lists are separated by blanks. */
@@ -30,25 +28,6 @@ public final class BatchEnvironment {
         environment.put("GREY_IMAGE", batch.image());
         environment.put("GREY_PLAN", batch.planHash());
         return environment;
-    }
-
-    /**
-     * What a vote in the block is for.
-     *
-     * @param environment of the block; without variables of a batch the vote belongs to none
-     */
-    public static VoteSubject ballot(Map<String, String> environment) {
-        if (environment.getOrDefault("GREY_RELEASE", "").isEmpty()) {
-            return VoteSubject.NONE;
-        }
-        UnaryOperator<String> part = name -> environment.getOrDefault("GREY_" + name, "");
-        return new VoteSubject(
-                part.apply("RELEASE"),
-                part.apply("APP"),
-                part.apply("PLAN"),
-                part.apply("IMAGE"),
-                part.apply("BATCH") + "/" + part.apply("BATCHES"),
-                part.apply("CLUSTER"));
     }
 
     /** {@code batch 2/3 gd9-a}. */

@@ -36,7 +36,7 @@ class LogGateRunTest {
 
     @BeforeEach
     void twoVersions() {
-        host.variables.putAll(Map.of("GREY_CLUSTER", "gd9-a", "GREY_NAMESPACE", Rig.NS));
+        host.variables.putAll(Map.of("GREY_RELEASE", "x7f2a", "GREY_CLUSTER", "gd9-a", "GREY_NAMESPACE", Rig.NS));
         host.variables.put("GREY_STABLE_SELECTOR", runs("cart", 12, "cart:v1"));
         host.variables.put("GREY_SELECTOR", runs("cart-x7f2a", 2, "cart:v2"));
     }

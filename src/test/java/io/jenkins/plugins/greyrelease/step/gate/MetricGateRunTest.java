@@ -11,6 +11,8 @@ import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.metric.MetricServers;
 import io.jenkins.plugins.greyrelease.metric.PrometheusSource;
+import io.jenkins.plugins.greyrelease.release.CheckNotes;
+import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.service.FakeNetwork;
 import io.jenkins.plugins.greyrelease.simulator.service.StandInMetrics;
@@ -19,6 +21,7 @@ import io.jenkins.plugins.greyrelease.step.FakeHost;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,12 +54,20 @@ class MetricGateRunTest {
         host.services = new ExternalServices(
                 Optional.empty(), Optional.empty(), Optional.empty(), List.of(servers), Optional.empty(), Map.of());
         host.variables.putAll(Map.of(
-                "GREY_CLUSTER", "gd9-a",
-                "GREY_NAMESPACE", "shop",
-                "GREY_APP", "cart",
-                "GREY_CANARY", "cart-x7f2a",
-                "GREY_STABLE_SELECTOR", "app=cart,pod-template-hash=79445f78",
-                "GREY_SELECTOR", "app=cart,pod-template-hash=86b9c8f58f"));
+                "GREY_RELEASE",
+                "x7f2a",
+                "GREY_CLUSTER",
+                "gd9-a",
+                "GREY_NAMESPACE",
+                "shop",
+                "GREY_APP",
+                "cart",
+                "GREY_CANARY",
+                "cart-x7f2a",
+                "GREY_STABLE_SELECTOR",
+                "app=cart,pod-template-hash=79445f78",
+                "GREY_SELECTOR",
+                "app=cart,pod-template-hash=86b9c8f58f"));
     }
 
     private ServiceLogin login() {
@@ -67,8 +78,7 @@ class MetricGateRunTest {
     }
 
     private StepOutcome run(Map<String, Object> arguments) {
-        TaskRunner work =
-                new TaskRunner(MetricGateArgs.from(arguments), host, (namespace, clusters, pushes) -> List.of("no"));
+        TaskRunner work = new TaskRunner(MetricGateArgs.from(arguments), host, TaskRunner.Rules.NONE);
         CompletableFuture<StepOutcome> outcome = work.start();
         time.runUntil(outcome::isDone, time.elapsed().plus(Duration.ofHours(2)));
         return outcome.join();
@@ -163,6 +173,9 @@ class MetricGateRunTest {
     @Test
     void whereNoOldPodIsLeftItSaysThatNothingWasCompared() {
         host.variables.put("GREY_STABLE_SELECTOR", "app=cart,pod-template-hash=");
+        // The gate reads only the release's notes, which have no earlier measurement.
+        host.surrounding = (Release) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Release.class}, (self, method, given) -> CheckNotes.NONE);
         StepOutcome outcome = run(Map.of());
         assertThat(outcome.status()).isEqualTo(Status.SUCCESS);
         assertThat(outcome.result()).containsEntry("verdict", "not compared");
@@ -260,6 +273,17 @@ class MetricGateRunTest {
         StepOutcome outcome = run(Map.of("preset", "traefik"));
         assertThat(outcome.status()).isEqualTo(Status.REFUSED);
         assertThat(outcome.message()).contains("Give the release the parameter 'traffic'");
+    }
+
+    @Test
+    void aRunThatMayNotUseTheNamespaceSendsNoQuery() {
+        credentialsGoneAt = Duration.ZERO;
+        TaskRunner.Rules rules = (namespace, clusters, pushes) -> List.of("denied: " + namespace + " in " + clusters);
+        CompletableFuture<StepOutcome> outcome = new TaskRunner(MetricGateArgs.from(Map.of()), host, rules).start();
+        time.advance(Duration.ofHours(1));
+        assertThat(outcome.join().status()).isEqualTo(Status.REFUSED);
+        assertThat(outcome.join().message()).isEqualTo("denied: shop in [gd9-a]");
+        assertThat(host.log).as("a query would log the missing credentials").isEmpty();
     }
 
     @Test

@@ -127,13 +127,19 @@ class MetricSourcesTest {
                 Optional.empty(),
                 Map.of());
         host.variables.putAll(Map.of(
-                "GREY_CLUSTER", "gd9-a",
-                "GREY_NAMESPACE", "shop",
-                "GREY_APP", "cart",
-                "GREY_STABLE_SELECTOR", "app=cart,pod-template-hash=79445f78",
-                "GREY_SELECTOR", "app=cart,pod-template-hash=86b9c8f58f"));
-        TaskRunner work =
-                new TaskRunner(MetricGateArgs.from(arguments), host, (namespace, clusters, pushes) -> List.of("no"));
+                "GREY_RELEASE",
+                "x7f2a",
+                "GREY_CLUSTER",
+                "gd9-a",
+                "GREY_NAMESPACE",
+                "shop",
+                "GREY_APP",
+                "cart",
+                "GREY_STABLE_SELECTOR",
+                "app=cart,pod-template-hash=79445f78",
+                "GREY_SELECTOR",
+                "app=cart,pod-template-hash=86b9c8f58f"));
+        TaskRunner work = new TaskRunner(MetricGateArgs.from(arguments), host, TaskRunner.Rules.NONE);
         CompletableFuture<StepOutcome> outcome = work.start();
         time.runUntil(outcome::isDone, time.elapsed().plus(Duration.ofHours(2)));
         return outcome.join();

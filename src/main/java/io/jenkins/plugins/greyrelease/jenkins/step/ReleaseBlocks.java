@@ -1,0 +1,55 @@
+package io.jenkins.plugins.greyrelease.jenkins.step;
+
+import hudson.model.Run;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
+import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import org.jenkinsci.plugins.workflow.graph.FlowNode;
+import org.jenkinsci.plugins.workflow.steps.StepContext;
+
+/**
+ * Finds the batch in whose block a step runs, through the step's enclosing flow nodes, which a pipeline cannot forge.
+ *
+ * <p>Nothing is stored for this, so it also works in pipelines that an older version has stored. A release step
+ * registers its block again when it resumes. Jenkins resumes outer steps before inner ones, and starts no new step
+ * until all have resumed.
+ */
+final class ReleaseBlocks {
+    /** By run and by the id of the release step's node. A block refers to its run, so both references are weak. */
+    private static final Map<Object, Map<String, WeakReference<StepBlock>>> BLOCKS = new WeakHashMap<>();
+
+    private ReleaseBlocks() {}
+
+    /** Registers the block of the release step that has this context. */
+    static void add(StepContext release, StepBlock block) throws IOException, InterruptedException {
+        add(release.get(Run.class), release.get(FlowNode.class).getId(), block);
+    }
+
+    static synchronized void add(Object run, String node, StepBlock block) {
+        BLOCKS.computeIfAbsent(run, first -> new HashMap<>()).put(node, new WeakReference<>(block));
+    }
+
+    /** The batch of the innermost release around the step that has this context. */
+    static Optional<EnclosingBatch> around(StepContext step) throws IOException, InterruptedException {
+        return around(step.get(Run.class), step.get(FlowNode.class).getAllEnclosingIds());
+    }
+
+    /** @param enclosing ids of flow nodes, innermost first */
+    static Optional<EnclosingBatch> around(Object run, List<String> enclosing) {
+        return innermost(run, enclosing).flatMap(StepBlock::batch);
+    }
+
+    private static synchronized Optional<StepBlock> innermost(Object run, List<String> enclosing) {
+        return enclosing.stream()
+                .map(BLOCKS.getOrDefault(run, Map.of())::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(WeakReference::get);
+    }
+}

@@ -1,0 +1,62 @@
+package io.jenkins.plugins.greyrelease.step;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The batch in whose block a step runs, as its release described it. Steps never read this from their environment,
+ * because a pipeline can set any variable there.
+ *
+ * @param release the id of the release
+ * @param plan the hash of its plan
+ * @param batch the number of this batch, from 1
+ * @param selectors a label selector for the new pods of each cluster
+ * @param stableSelectors the same for the old pods
+ * @param hasServices whether each version has its own Service
+ */
+public record EnclosingBatch(
+        String release,
+        String namespace,
+        String app,
+        String image,
+        String plan,
+        int batch,
+        int batches,
+        List<String> clusters,
+        List<String> selectors,
+        List<String> stableSelectors,
+        boolean hasServices) {
+
+    /**
+     * Reads the variables that a release passed to its block. Running pipelines store a batch in this form, and older
+     * versions stored fewer variables.
+     *
+     * @param variables exactly as the release passed them, never the environment of a step
+     * @return empty if they belong to the block of another kind of step
+     */
+    public static Optional<EnclosingBatch> of(Map<String, String> variables) {
+        if (variables.getOrDefault("GREY_RELEASE", "").isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new EnclosingBatch(
+                variables.get("GREY_RELEASE"),
+                variables.getOrDefault("GREY_NAMESPACE", ""),
+                variables.getOrDefault("GREY_APP", ""),
+                variables.getOrDefault("GREY_IMAGE", ""),
+                variables.getOrDefault("GREY_PLAN", ""),
+                Integer.parseInt(variables.getOrDefault("GREY_BATCH", "1")),
+                Integer.parseInt(variables.getOrDefault("GREY_BATCHES", "1")),
+                list(variables, "GREY_CLUSTER"),
+                list(variables, "GREY_SELECTOR"),
+                list(variables, "GREY_STABLE_SELECTOR"),
+                !list(variables, "GREY_PREVIEW").isEmpty()));
+    }
+
+    private static List<String> list(Map<String, String> variables, String name) {
+        return Arrays.stream(variables.getOrDefault(name, "").split(" "))
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+}
