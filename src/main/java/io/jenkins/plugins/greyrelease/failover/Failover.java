@@ -201,6 +201,7 @@ public final class Failover {
                 ids,
                 serial,
                 requests,
+                hooks.holdStarts(),
                 hooks::log,
                 new HashSet<>());
         status = "moves " + CountText.of(byApp.size(), "app");

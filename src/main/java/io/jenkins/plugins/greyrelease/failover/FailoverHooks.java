@@ -25,6 +25,11 @@ public interface FailoverHooks {
         return CompletableFuture.completedFuture("");
     }
 
+    /** Where the starts of holds are stored. */
+    default HoldStarts holdStarts() {
+        return HoldStarts.NONE;
+    }
+
     /** The state of all moves, when they start and whenever the move of an app ends. */
     default void progress(List<MoveProgress> moves) {}
 

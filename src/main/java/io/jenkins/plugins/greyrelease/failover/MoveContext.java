@@ -19,5 +19,6 @@ record MoveContext(
         Ids ids,
         Executor serial,
         RequestSwitch requests,
+        HoldStarts holdStarts,
         Consumer<String> log,
         Set<String> unlockable) {}

@@ -17,6 +17,7 @@ import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +165,7 @@ final class MoveRun {
             hold(wait);
             return;
         }
-        availableSince = null;
+        interruptHold();
         if (wait.cause() == Cause.RELEASE) {
             locks.release();
             report(wait.message());
@@ -187,12 +188,28 @@ final class MoveRun {
             readLater(polls.next());
         } else if (failure.get().isEmpty()) {
             locks.acquire();
-            availableSince = availableSince == null ? now() : availableSince;
+            availableSince = availableSince == null ? startHold() : availableSince;
             waitsFor = wait.message();
             readLater(holdLeft().compareTo(LONGEST_WAIT) < 0 ? holdLeft() : LONGEST_WAIT);
         } else {
             end(Ending.INCOMPLETE, "the requests do not follow: " + failure.get());
         }
+    }
+
+    /** When the hold started, which may have been before a restart of the process. */
+    private Duration startHold() {
+        if (context.terms().hold().isZero()) {
+            return now();
+        }
+        Instant clock = context.scheduler().now();
+        Instant start = context.holdStarts().get(app).filter(clock::isAfter).orElse(clock);
+        context.holdStarts().set(app, Optional.of(start));
+        return now().minus(Duration.between(start, clock));
+    }
+
+    private void interruptHold() {
+        availableSince = null;
+        context.holdStarts().set(app, Optional.empty());
     }
 
     private <T extends HasMetadata> void write(Write<T> write, MoveView view) {
@@ -216,7 +233,7 @@ final class MoveRun {
         }
         isCleaningUp = write.purpose() == Purpose.CLEAN_UP;
         if (write.purpose() == Purpose.RAISE) {
-            availableSince = null;
+            interruptHold();
         }
         clusters.get(write.cluster())
                 .update(write.kind(), write.seen(), write.wanted(), WriteOptions.FOR_REAL)

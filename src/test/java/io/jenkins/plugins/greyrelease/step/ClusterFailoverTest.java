@@ -3,11 +3,14 @@ package io.jenkins.plugins.greyrelease.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
 import io.jenkins.plugins.greyrelease.release.Rig;
+import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +79,50 @@ class ClusterFailoverTest {
         assertThat(outcome.status()).as(outcome.message()).isEqualTo(Status.UNSTABLE);
         assertThat(outcome.result()).containsEntry("outcome", "open").containsEntry("open", List.of("shop/cart"));
         assertThat(replicas("nh")).isEqualTo(8);
+    }
+
+    @Test
+    void restartsInTheHoldRepeatNeitherTheBlockNorTheHold() {
+        rig.app("search", 2).time.advance(Duration.ofMinutes(2));
+        Map<String, Object> given = new LinkedHashMap<>(MOVE);
+        given.put("hold", "10m");
+        Map<String, String> notes = Map.of();
+        List<String> blocks = new ArrayList<>();
+        Duration switched = null;
+        CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
+        for (int restart = 0; restart < 10 && !outcome.isDone(); restart++) {
+            ControllerProcess life = new ControllerProcess();
+            FakeHost host = new FakeHost(rig.fleet(life), life.scheduler(rig.time)) {
+                @Override
+                public boolean hasBlock() {
+                    return true;
+                }
+
+                @Override
+                public Ids ids() {
+                    return rig.ids();
+                }
+            };
+            host.verdict = CompletableFuture.completedFuture(new ReleaseHooks.Verdict.Passed());
+            host.notes.putAll(notes);
+            outcome = begin(host, TaskRunner.Rules.NONE, given);
+            if (switched == null) {
+                rig.until(() -> !host.blocks.isEmpty());
+                switched = rig.time.elapsed();
+            }
+            rig.time.runUntil(() -> replicas("gd9") == 0, rig.time.elapsed().plusMinutes(3));
+            if (replicas("gd9") == 0) {
+                assertThat(rig.time.elapsed().minus(switched))
+                        .isBetween(Duration.ofMinutes(10), Duration.ofMinutes(11));
+                rig.until(outcome::isDone);
+            }
+            life.die();
+            notes = host.notes;
+            blocks.addAll(host.blocks);
+        }
+
+        assertThat(outcome).isCompletedWithValueMatching(end -> end.status() == Status.SUCCESS);
+        assertThat(blocks).hasSize(1);
     }
 
     @Test

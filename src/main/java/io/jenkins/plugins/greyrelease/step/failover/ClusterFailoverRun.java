@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.failover.FailoverPlan;
 import io.jenkins.plugins.greyrelease.failover.FailoverResult;
 import io.jenkins.plugins.greyrelease.failover.FailoverResult.Outcome;
 import io.jenkins.plugins.greyrelease.failover.FailoverScope;
+import io.jenkins.plugins.greyrelease.failover.HoldStarts;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
@@ -16,10 +17,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code clusterFailover}. After a restart it simply starts again: labels on the apps say what was done. */
+/**
+ * {@code clusterFailover}. After a restart it starts again: labels on the apps say what was done, and the step has
+ * stored for which moves its block has passed.
+ */
 public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
+    private static final String SWITCHED = "switched";
+
     private final StepEnvironment host;
     private final SiteOffQuestion people;
     private final boolean back;
@@ -58,8 +67,32 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
 
     @Override
     public CompletableFuture<String> switchRequests(List<FailoverPlan.Move> moves) {
+        Set<String> switched =
+                new TreeSet<>(host.kept(SWITCHED).orElse("").lines().toList());
+        // After a restart there may be fewer moves, because some have finished.
+        List<String> wanted = moves.stream()
+                .map(move -> move.app().words() + " " + move.giver() + " " + move.receiver())
+                .toList();
+        if (switched.containsAll(wanted)) {
+            host.log("the block passed before the restart and is not run again");
+            return CompletableFuture.completedFuture("");
+        }
+        moves.forEach(move -> holdStarts().set(move.app(), Optional.empty()));
+        switched.addAll(wanted);
         Map<String, String> environment = SwitchEnvironment.of(moves);
-        return switched(host.block(environment, "requests to " + environment.get(SwitchEnvironment.TO)));
+        CompletableFuture<Verdict> block =
+                host.block(environment, "requests to " + environment.get(SwitchEnvironment.TO));
+        block.thenAccept(verdict -> {
+            if (verdict.good()) {
+                host.keep(SWITCHED, String.join("\n", switched));
+            }
+        });
+        return switched(block);
+    }
+
+    @Override
+    public HoldStarts holdStarts() {
+        return new StoredHoldStarts(host);
     }
 
     /** What a run of a block or a command means for the old pods; cancelling it ends the run. */

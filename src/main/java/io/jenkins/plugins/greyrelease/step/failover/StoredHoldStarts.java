@@ -1,0 +1,26 @@
+package io.jenkins.plugins.greyrelease.step.failover;
+
+import io.jenkins.plugins.greyrelease.failover.HoldStarts;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
+import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Stores the starts of holds with the step. */
+record StoredHoldStarts(StepEnvironment host) implements HoldStarts {
+    @Override
+    public Optional<Instant> get(AppKey app) {
+        return host.kept(key(app)).filter(text -> !text.isEmpty()).map(Instant::parse);
+    }
+
+    @Override
+    public void set(AppKey app, Optional<Instant> start) {
+        if (!get(app).equals(start)) {
+            host.keep(key(app), start.map(Instant::toString).orElse(""));
+        }
+    }
+
+    private static String key(AppKey app) {
+        return "hold " + app.words();
+    }
+}
