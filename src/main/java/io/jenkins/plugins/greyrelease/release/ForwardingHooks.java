@@ -1,8 +1,11 @@
 package io.jenkins.plugins.greyrelease.release;
 
 import io.jenkins.plugins.greyrelease.plan.Plan;
+import io.jenkins.plugins.greyrelease.release.ReleaseHooks.StartedCheck;
+import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Passes every call on to other hooks, for those who want to see some of the calls. */
@@ -36,6 +39,16 @@ public abstract class ForwardingHooks implements ReleaseHooks {
     @Override
     public boolean hasBegun() {
         return hooks.hasBegun();
+    }
+
+    @Override
+    public Optional<StartedCheck> lastStartedCheck() {
+        return hooks.lastStartedCheck();
+    }
+
+    @Override
+    public boolean failsOnUnstable() {
+        return hooks.failsOnUnstable();
     }
 
     @Override

@@ -20,16 +20,30 @@ public interface Release {
     /**
      * Gives the new version another share of the requests while the check of a batch runs.
      *
-     * @param share tenths of a percent
-     * @return completes in words when the gateways follow, or fails with the reason why not
+     * @return completes in words when the gateways follow, or fails with the reason why not, which may be a {@link
+     *     DetachedException}
      */
-    default CompletableFuture<String> shift(int share) {
+    default CompletableFuture<String> shift(TrafficShift shift) {
         return CompletableFuture.failedFuture(new IllegalStateException("this release moves no requests"));
+    }
+
+    /** This process has stopped driving the release, which has not ended. The next process can be asked again. */
+    final class DetachedException extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        public DetachedException(String release) {
+            super("this process stops driving release " + release);
+        }
     }
 
     /** How the release divides requests between the versions. */
     default TrafficPolicy traffic() {
         return TrafficPolicy.DEFAULT;
+    }
+
+    /** Whether a {@link BuildMark} fails a check. */
+    default boolean failsOnUnstable() {
+        return false;
     }
 
     /** The texts that the checks of this release have stored for later checks. */

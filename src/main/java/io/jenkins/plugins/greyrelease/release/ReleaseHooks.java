@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.release;
 import io.jenkins.plugins.greyrelease.plan.Plan;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** What a release calls in the process that hosts it. Calls come one at a time per release and must not block. */
@@ -49,6 +50,21 @@ public interface ReleaseHooks {
      */
     default void changed() {}
 
+    /**
+     * The check that an earlier process started last. If it has not ended, it runs before the checks of other clusters.
+     */
+    default Optional<StartedCheck> lastStartedCheck() {
+        return Optional.empty();
+    }
+
+    /** @param cluster one of the batch's clusters */
+    record StartedCheck(String cluster, int batch) {}
+
+    /** See {@link Release#failsOnUnstable}. Thread-safe. */
+    default boolean failsOnUnstable() {
+        return false;
+    }
+
     /** See {@link Release#notes}. Thread-safe. */
     default CheckNotes notes() {
         return CheckNotes.NONE;
@@ -58,11 +74,14 @@ public interface ReleaseHooks {
     sealed interface Verdict {
         /** Whether the release goes on. */
         default boolean good() {
-            return this instanceof Passed || this instanceof Unchecked;
+            return this instanceof Passed || this instanceof Marked || this instanceof Unchecked;
         }
 
         /** Go on. */
         record Passed() implements Verdict {}
+
+        /** Continue with a warning: the block has ended normally, but has made the build's result worse. */
+        record Marked(BuildMark mark) implements Verdict {}
 
         /** Go on although nothing was checked; {@code why} says why. */
         record Unchecked(String why) implements Verdict {}

@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.image.layer.Layers;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
 import io.jenkins.plugins.greyrelease.notify.Notice;
+import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
@@ -88,6 +89,22 @@ public interface StepEnvironment {
 
     /** The release of {@link #batch}. After a restart it is empty until the release has been resumed. */
     default Optional<Release> surrounding() {
+        return Optional.empty();
+    }
+
+    /**
+     * The release of {@link #batch}, as soon as it runs a check in this process. After a restart, a step in the block
+     * can resume before its release does.
+     */
+    default CompletableFuture<Release> awaitSurrounding() {
+        return surrounding()
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(
+                        () -> CompletableFuture.failedFuture(new RefusedException("the enclosing release has ended")));
+    }
+
+    /** The worst result that the check of {@link #batch} has given the build so far. */
+    default Optional<BuildMark> buildMark() {
         return Optional.empty();
     }
 

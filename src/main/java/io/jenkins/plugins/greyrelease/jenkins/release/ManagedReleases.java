@@ -35,6 +35,7 @@ final class ManagedReleases {
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
     private final CompletableFuture<Void> resumed = new CompletableFuture<>();
     private boolean read;
+    private volatile boolean hasLetGo;
 
     /** @param steps finds a step by its name */
     ManagedReleases(ReleaseServices setting, Ids ids, Function<String, StepSpec> steps) {
@@ -212,7 +213,12 @@ final class ManagedReleases {
 
     /** Called when the process stops. */
     void letGo() {
+        hasLetGo = true;
         all().forEach(ManagedRelease::letGo);
+    }
+
+    boolean hasLetGo() {
+        return hasLetGo;
     }
 
     /** Releases that have not ended, and those that ended recently. */

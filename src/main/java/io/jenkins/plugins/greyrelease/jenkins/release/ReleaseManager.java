@@ -173,17 +173,17 @@ public class ReleaseManager {
         return managedReleases.release(run.getExternalizableId(), id);
     }
 
-    /** The same by the run's id. */
-    Optional<Release> release(String run, String id) {
-        return managedReleases.release(run, id);
-    }
-
     /**
      * The same, but waits until a batch serves in this process and its check begins; fails if the run has no such
      * release.
      */
     public CompletableFuture<Release> underWay(Run<?, ?> run, String id) {
         return managedReleases.underWay(run.getExternalizableId(), id);
+    }
+
+    /** Whether Jenkins is shutting down. */
+    public boolean isShuttingDown() {
+        return managedReleases.hasLetGo();
     }
 
     /** Sends notifications. */

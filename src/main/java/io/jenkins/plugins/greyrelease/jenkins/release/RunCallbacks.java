@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
+import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
@@ -71,6 +72,11 @@ public interface RunCallbacks {
 
     /** See {@link io.jenkins.plugins.greyrelease.step.StepEnvironment#batch}. */
     default Optional<EnclosingBatch> batch() {
+        return Optional.empty();
+    }
+
+    /** See {@link io.jenkins.plugins.greyrelease.step.StepEnvironment#buildMark}. */
+    default Optional<BuildMark> buildMark() {
         return Optional.empty();
     }
 

@@ -35,7 +35,7 @@ public final class StepTasks {
                         () -> GreyReleaseConfiguration.get().registries(),
                         ReleaseManager.get().scheduler(),
                         ReleaseManager.get().news(),
-                        ReleaseManager.get()::release));
+                        ReleaseManager.get().managedReleases()));
         return new TaskRunner(
                 task,
                 host,

@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
+import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** The environment of a task in Jenkins. */
@@ -44,7 +44,7 @@ final class TaskEnvironment implements StepEnvironment {
      * @param services supplies the clients of Jira and SonarQube, likewise
      * @param registries likewise
      * @param news sends notifications
-     * @param release finds a release of a run by its id, while it is under way
+     * @param releases finds the release that encloses a step
      */
     record Controller(
             Supplier<Fleet> fleet,
@@ -52,7 +52,7 @@ final class TaskEnvironment implements StepEnvironment {
             Supplier<Registries> registries,
             Scheduler scheduler,
             RunNotifier news,
-            BiFunction<String, String, Optional<Release>> release) {}
+            ManagedReleases releases) {}
 
     /** @param run the run with the step */
     TaskEnvironment(RunRef run, RunCallbacks callbacks, Controller controller) {
@@ -113,7 +113,18 @@ final class TaskEnvironment implements StepEnvironment {
 
     @Override
     public Optional<Release> surrounding() {
-        return batch().flatMap(batch -> controller.release().apply(run.id(), batch.release()));
+        return batch().flatMap(batch -> controller.releases().release(run.id(), batch.release()));
+    }
+
+    @Override
+    public CompletableFuture<Release> awaitSurrounding() {
+        return batch().map(batch -> controller.releases().underWay(run.id(), batch.release()))
+                .orElseGet(StepEnvironment.super::awaitSurrounding);
+    }
+
+    @Override
+    public Optional<BuildMark> buildMark() {
+        return callbacks.buildMark();
     }
 
     @Override

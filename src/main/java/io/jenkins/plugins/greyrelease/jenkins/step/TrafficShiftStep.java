@@ -8,6 +8,7 @@ import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
 import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
+import org.kohsuke.stapler.DataBoundSetter;
 
 /**
  * {@code trafficShift}: another share of requests during a check; what each argument means says
@@ -33,6 +34,15 @@ public final class TrafficShiftStep extends GreyStep {
 
     public Object getWeight() {
         return given("weight");
+    }
+
+    public Object getAllowDecrease() {
+        return given("allowDecrease");
+    }
+
+    @DataBoundSetter
+    public void setAllowDecrease(Object allowDecrease) {
+        set("allowDecrease", allowDecrease);
     }
 
     /** Form and names. */

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.release.action;
 
+import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
+
 /** What the release wants in one cluster now. */
 public sealed interface RolloutGoal {
 
@@ -22,8 +24,13 @@ public sealed interface RolloutGoal {
      * Pause until a person says how to go on, and write that to the cluster's label.
      *
      * @param label value of {@code ReleaseLabels.PAUSED}
+     * @param check a check that runs continues during a pause, and may pass
      */
-    record Pause(String label) implements Still {}
+    record Pause(String label, CheckProgress check) implements Still {
+        public Pause(String label) {
+            this(label, CheckProgress.NONE);
+        }
+    }
 
     /** Lock this cluster, which comes next, and do nothing else. */
     record Reserve() implements Still {}
@@ -34,15 +41,16 @@ public sealed interface RolloutGoal {
      * @param batch number of the wave, which stays the same when the plan is recalculated
      * @param canary canary pods at its end, cumulative
      * @param first whether no earlier wave has changed this cluster
-     * @param passed whether all checks have passed and the canary is watched before the old pods go
-     * @param share tenths of a percent of the requests that its check has asked for; {@link #AS_AGREED}: none
+     * @param check what the check of this batch has achieved
      */
-    record Grow(int batch, int canary, boolean first, boolean passed, int share) implements RolloutGoal {
-        /** The check asks for no other share. */
-        public static final int AS_AGREED = -1;
-
+    record Grow(int batch, int canary, boolean first, CheckProgress check) implements RolloutGoal {
         public Grow(int batch, int canary, boolean first) {
-            this(batch, canary, first, false, AS_AGREED);
+            this(batch, canary, first, CheckProgress.of(batch));
+        }
+
+        /** Whether the check of this batch has passed. */
+        public boolean passed() {
+            return check.passed();
         }
 
         public Grow(int batch, int canary) {

@@ -28,7 +28,9 @@ final class BatchDecision {
         if (!view.canaryLives()) {
             return begin(view, goal.first());
         }
-        Optional<RolloutAction> step = frozen(view, false).or(() -> towards(view, goal.canary(), goal.batch()));
+        Optional<RolloutAction> step = CheckProgressDecision.store(view, goal.check())
+                .or(() -> frozen(view, false))
+                .or(() -> towards(view, goal.canary(), goal.batch()));
         if (step.isPresent()) {
             return step.get();
         }

@@ -29,8 +29,8 @@ public record FleetActions(Map<String, RolloutGoal> goals, Set<String> reverts, 
         /** Run the check of a wave whose pods are all there. */
         record Check(WaveGroup group, Wave wave) implements Action {}
 
-        /** Watch this cluster at full size for as long as was asked. */
-        record Soak(String cluster) implements Action {}
+        /** Watch this cluster at full size after its last batch, for as long as was asked. */
+        record Soak(String cluster, int batch) implements Action {}
 
         /** The release has ended. */
         record End(ReleaseResult.Outcome outcome) implements Action {}

@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.decide.FleetActions.Action;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState.Intent;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
+import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,7 +63,7 @@ public final class FleetDecision {
                 if (stage == Stage.BACK || group.left() && stage != Stage.OLD && stage != Stage.UNTOUCHED) {
                     goals.put(cluster, new RolloutGoal.Back(false));
                 } else if (stage == Stage.RESERVED || stage == Stage.FORWARD || stage == Stage.PROMOTING) {
-                    goals.put(cluster, pause);
+                    goals.put(cluster, new RolloutGoal.Pause(why.label(), progressInPause(state, group, cluster)));
                     said = true;
                 } else if (stage == Stage.UNTOUCHED && !group.left() && next.isEmpty()) {
                     next = Optional.of(cluster);
@@ -73,6 +74,14 @@ public final class FleetDecision {
             next.ifPresent(cluster -> goals.put(cluster, pause));
         }
         return new FleetActions(goals, Set.of(), List.of());
+    }
+
+    /** The progress to store if the cluster's latest batch has passed: no next batch proves that during a pause. */
+    private static CheckProgress progressInPause(FleetState state, WaveGroup group, String cluster) {
+        int batch = state.standing(cluster).reached();
+        boolean passed =
+                group.waves(state.plan()).stream().limit(group.passed()).anyMatch(w -> w.batch() == batch);
+        return passed ? state.progress(cluster).in(batch).withPassed() : CheckProgress.NONE;
     }
 
     /**
@@ -197,27 +206,23 @@ public final class FleetDecision {
             return;
         }
         Wave last = own.get(own.size() - 1);
+        boolean lastPassed = waves.indexOf(last) < passed;
+        CheckProgress progress = state.progress(cluster).in(last.batch());
         goals.put(
                 cluster,
-                state.shifted(
-                        cluster,
-                        new RolloutGoal.Grow(
-                                last.batch(),
-                                last.in(cluster).orElseThrow().to(),
-                                state.standing(cluster).beginsIn(last.batch()))));
+                new RolloutGoal.Grow(
+                        last.batch(),
+                        last.in(cluster).orElseThrow().to(),
+                        state.standing(cluster).beginsIn(last.batch()),
+                        lastPassed ? progress.withPassed() : progress));
         boolean isItsLast =
                 waves.stream().filter(w -> w.in(cluster).isPresent()).count() == own.size();
-        boolean lastPassed = waves.indexOf(last) < passed;
         if (isItsLast && lastPassed) {
-            if (state.spec().timing().soak().isZero() || state.soaked().contains(cluster)) {
+            Action.Soak soak = new Action.Soak(cluster, last.batch());
+            if (state.spec().timing().soak().isZero() || state.soaked().contains(soak)) {
                 goals.put(cluster, new RolloutGoal.Promote());
             } else {
-                actions.add(new Action.Soak(cluster));
-                if (state.spec().traffic().switches() && goals.get(cluster) instanceof RolloutGoal.Grow grow) {
-                    goals.put(
-                            cluster,
-                            new RolloutGoal.Grow(grow.batch(), grow.canary(), grow.first(), true, grow.share()));
-                }
+                actions.add(soak);
             }
         }
     }

@@ -3,17 +3,19 @@ package io.jenkins.plugins.greyrelease.release.decide;
 import io.jenkins.plugins.greyrelease.plan.Plan;
 import io.jenkins.plugins.greyrelease.plan.Wave;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
-import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.decide.FleetActions.Action;
+import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The whole input of {@link FleetDecision}. Immutable.
@@ -24,8 +26,8 @@ import java.util.TreeSet;
  * @param pause why the release is paused; empty: it is not
  * @param standings per cluster, in the plan's order
  * @param groups in the plan's order
- * @param soaked clusters whose soak is over
- * @param shift the share of requests that a check has asked for; empty: none
+ * @param soaked the soaks that are over
+ * @param checks per cluster, the share that a check has set and the end of the soak
  */
 public record FleetState(
         Plan plan,
@@ -34,38 +36,25 @@ public record FleetState(
         Optional<PauseReason> pause,
         Map<String, RolloutProgress> standings,
         List<WaveGroup> groups,
-        Set<String> soaked,
-        Optional<TrafficShift> shift) {
+        Set<Action.Soak> soaked,
+        Map<String, CheckProgress> checks) {
 
     public FleetState {
         standings = Collections.unmodifiableMap(new LinkedHashMap<>(standings));
         groups = List.copyOf(groups);
-        soaked = Collections.unmodifiableSet(new TreeSet<>(soaked));
+        soaked = Set.copyOf(soaked);
+        checks = Map.copyOf(checks);
     }
 
-    /**
-     * Another share of requests while a check runs.
-     *
-     * @param share tenths of a percent
-     */
-    public record TrafficShift(List<String> clusters, int batch, int share) {
-        public TrafficShift {
-            clusters = List.copyOf(clusters);
-        }
+    /** What the latest check has achieved in a cluster. */
+    public CheckProgress progress(String cluster) {
+        return checks.getOrDefault(cluster, CheckProgress.NONE);
     }
 
-    /** The state in which a check has asked for another share. */
-    public FleetState shifted(TrafficShift asked) {
-        return new FleetState(plan, spec, intent, pause, standings, groups, soaked, Optional.of(asked));
-    }
-
-    /** The goal with the share that its check has asked for. */
-    RolloutGoal.Grow shifted(String cluster, RolloutGoal.Grow goal) {
-        return shift.filter(asked ->
-                        asked.batch() == goal.batch() && asked.clusters().contains(cluster))
-                .map(asked ->
-                        new RolloutGoal.Grow(goal.batch(), goal.canary(), goal.first(), goal.passed(), asked.share()))
-                .orElse(goal);
+    public FleetState with(String cluster, CheckProgress progress) {
+        Map<String, CheckProgress> changed = new HashMap<>(checks);
+        changed.put(cluster, progress);
+        return new FleetState(plan, spec, intent, pause, standings, groups, soaked, changed);
     }
 
     /** Where a release goes. */
@@ -88,18 +77,18 @@ public record FleetState(
         }
         Map<String, RolloutProgress> changed = new LinkedHashMap<>(standings);
         changed.put(standing.cluster(), standing);
-        return new FleetState(plan, spec, intent, pause, changed, groups, soaked, shift);
+        return new FleetState(plan, spec, intent, pause, changed, groups, soaked, checks);
     }
 
     /** The same state, but with nothing changed in any cluster. */
     public FleetState untouched() {
         Map<String, RolloutProgress> all = new LinkedHashMap<>();
         standings.forEach((cluster, standing) -> all.put(cluster, standing.at(RolloutProgress.Stage.UNTOUCHED)));
-        return new FleetState(plan, spec, intent, pause, all, groups, soaked, shift);
+        return new FleetState(plan, spec, intent, pause, all, groups, soaked, checks);
     }
 
     public FleetState with(Intent newIntent) {
-        return new FleetState(plan, spec, newIntent, Optional.empty(), standings, groups, soaked, shift);
+        return new FleetState(plan, spec, newIntent, Optional.empty(), standings, groups, soaked, checks);
     }
 
     /** Whether the release is paused until a person says how to go on. */
@@ -108,17 +97,17 @@ public record FleetState(
     }
 
     public FleetState paused(PauseReason why) {
-        return new FleetState(plan, spec, intent, Optional.of(why), standings, groups, soaked, shift);
+        return new FleetState(plan, spec, intent, Optional.of(why), standings, groups, soaked, checks);
     }
 
     public FleetState resumed() {
-        return new FleetState(plan, spec, intent, Optional.empty(), standings, groups, soaked, shift);
+        return new FleetState(plan, spec, intent, Optional.empty(), standings, groups, soaked, checks);
     }
 
-    public FleetState soakedNow(String cluster) {
-        Set<String> more = new TreeSet<>(soaked);
-        more.add(cluster);
-        return new FleetState(plan, spec, intent, pause, standings, groups, more, shift);
+    public FleetState soakedNow(Action.Soak soak) {
+        Set<Action.Soak> more = new HashSet<>(soaked);
+        more.add(soak);
+        return new FleetState(plan, spec, intent, pause, standings, groups, more, checks);
     }
 
     /** The state after one more wave of this group has passed its check. */
@@ -134,7 +123,7 @@ public record FleetState(
     private FleetState replaced(WaveGroup before, WaveGroup after) {
         List<WaveGroup> changed = new ArrayList<>(groups);
         changed.set(changed.indexOf(before), after);
-        return new FleetState(plan, spec, intent, pause, standings, changed, soaked, shift);
+        return new FleetState(plan, spec, intent, pause, standings, changed, soaked, checks);
     }
 
     /** The group of a cluster. */
@@ -162,6 +151,6 @@ public record FleetState(
                     .forEach(target -> begun.put(target.cluster(), wave.batch())));
         }
         return new FleetState(
-                plan.resized(desired, done, begun), spec, intent, pause, standings, groups, soaked, shift);
+                plan.resized(desired, done, begun), spec, intent, pause, standings, groups, soaked, checks);
     }
 }

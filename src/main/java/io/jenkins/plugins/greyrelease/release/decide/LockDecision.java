@@ -152,8 +152,10 @@ final class LockDecision {
     private static DeploymentEdit labelled(RolloutView view, ReleasePhase phase, int desired) {
         RolloutTerms terms = view.terms();
         String template = TemplateHash.of(view.stable().getSpec().getTemplate());
-        return DeploymentEdit.of(view.stable())
-                .label(ReleaseLabels.RELEASE, terms.release())
+        DeploymentEdit edit = DeploymentEdit.of(view.stable());
+        // A user who removed an earlier lock by hand may have left these, and they would skip a check of this release.
+        ReleaseLabels.OF_CHECKS.forEach(edit::without);
+        return edit.label(ReleaseLabels.RELEASE, terms.release())
                 .label(ReleaseLabels.TRACK, "stable")
                 .label(ReleaseLabels.PHASE, phase.label())
                 .label(ReleaseLabels.EPOCH, terms.epoch())

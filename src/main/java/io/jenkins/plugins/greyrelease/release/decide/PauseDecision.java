@@ -36,7 +36,19 @@ final class PauseDecision {
 
     /** The next action in a paused cluster. */
     static RolloutAction next(RolloutView view) {
-        return CapacityDecision.whole(view).orElseGet(() -> still(view));
+        return CapacityDecision.whole(view).or(() -> storePassedCheck(view)).orElseGet(() -> still(view));
+    }
+
+    /** Not needed once the next batch has started, which proves the same. */
+    private static Optional<RolloutAction> storePassedCheck(RolloutView view) {
+        int started = view.canary()
+                .map(canary -> Workloads.number(canary, ReleaseLabels.BATCH, 0))
+                .orElse(0);
+        return view.goal() instanceof RolloutGoal.Pause pause
+                        && pause.check().passed()
+                        && pause.check().batch() == started
+                ? CheckProgressDecision.store(view, pause.check())
+                : Optional.empty();
     }
 
     private static RolloutAction still(RolloutView view) {

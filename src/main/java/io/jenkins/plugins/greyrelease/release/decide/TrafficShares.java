@@ -76,15 +76,15 @@ record TrafficShares(RolloutView view, Pods after) {
             return TrafficPolicy.ALL;
         }
         if (view.terms().traffic().switches() && old > 0 && fresh > 0) {
-            // a switch by an earlier process is kept, so that users are not moved back while its check is repeated
+            // Earlier versions did not store that the check had passed. Their switch is kept while it is repeated.
             boolean passed = view.goal() instanceof RolloutGoal.Grow grow && grow.passed();
             return passed || isSwitched ? TrafficPolicy.ALL : 0;
         }
         if (fresh == 0 || old == 0 || !(view.goal() instanceof RolloutGoal.Grow grow)) {
             return pods;
         }
-        if (grow.share() != RolloutGoal.Grow.AS_AGREED) {
-            return grow.share();
+        if (grow.check().share().isPresent()) {
+            return grow.check().share().getAsInt();
         }
         if (weights.isEmpty()) {
             return pods;

@@ -17,7 +17,9 @@ import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
 import io.jenkins.plugins.greyrelease.release.decide.WaveGroup;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -35,6 +37,7 @@ final class FleetTracker {
     private final Map<String, ClusterRollout> rollouts;
     private final Map<String, String> trouble = new ConcurrentSkipListMap<>();
     private final Set<String> still = new TreeSet<>();
+    private final Map<String, RolloutGoal.Grow> reachedGoals = new HashMap<>();
     private volatile FleetState state;
     private volatile String pausedFor = "";
     private volatile String reason = "";
@@ -69,6 +72,16 @@ final class FleetTracker {
     /** Clusters that do not answer, or in which a person has to do something. */
     Set<String> troubled() {
         return Collections.unmodifiableSet(trouble.keySet());
+    }
+
+    /** The batch goal that a cluster has now and has reached; empty if it has another goal, or is not there yet. */
+    Optional<RolloutGoal.Grow> reachedGoal(String cluster) {
+        return Optional.ofNullable(reachedGoals.get(cluster));
+    }
+
+    /** Called when a cluster gets another goal. */
+    void leftGoal(String cluster) {
+        reachedGoals.remove(cluster);
     }
 
     /** Whether the run was stopped and only waits until the pause is written to all clusters. */
@@ -248,8 +261,11 @@ final class FleetTracker {
         RolloutProgress standing = state.standing(cluster);
         switch (reached.end()) {
             case BATCH -> {
-                boolean again = goal instanceof RolloutGoal.Grow grow
-                        && (grow.passed() || grow.share() != RolloutGoal.Grow.AS_AGREED);
+                boolean again = false;
+                if (goal instanceof RolloutGoal.Grow grow) {
+                    again = !grow.check().labels().isEmpty();
+                    reachedGoals.put(cluster, grow);
+                }
                 if (!again) {
                     publisher.say(Kind.BATCH_REACHED, cluster, batch(goal), reached.what());
                 }
@@ -288,8 +304,13 @@ final class FleetTracker {
             // the release rolls back or was promoted: the answer no longer matters
             return;
         }
+        if (verdict instanceof Verdict.Marked marked) {
+            String warning = marked.mark().describe() + " in the check of batch " + wave.batch()
+                    + ", but the release continues. To fail the check instead, set 'failOnUnstable: true'";
+            publisher.say(Kind.WARNING, where, wave.batch(), warning);
+        }
         if (verdict.good()) {
-            boolean checked = verdict instanceof Verdict.Passed;
+            boolean checked = !(verdict instanceof Verdict.Unchecked);
             String what = verdict instanceof Verdict.Unchecked none
                     ? "batch " + wave.batch() + " was not checked: " + none.why()
                     : "check of batch " + wave.batch() + " passed";

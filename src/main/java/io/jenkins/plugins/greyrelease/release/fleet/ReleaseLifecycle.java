@@ -16,6 +16,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Course;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.release.TrafficShift;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState.Intent;
 import io.jenkins.plugins.greyrelease.release.preflight.ConfigChanges;
@@ -132,13 +133,15 @@ final class ReleaseLifecycle implements Release {
     }
 
     @Override
-    public CompletableFuture<String> shift(int share) {
+    public CompletableFuture<String> shift(TrafficShift shift) {
         CompletableFuture<String> answer = new CompletableFuture<>();
         serial.execute(() -> {
-            if (running == null || result.isDone()) {
+            if (result.isDone() && result.join().outcome() == Outcome.OPEN) {
+                answer.completeExceptionally(new DetachedException(id));
+            } else if (running == null || result.isDone()) {
                 answer.completeExceptionally(new ReleaseCommands.Refused("no check of a batch is under way"));
             } else {
-                running.shift(share, answer);
+                running.shift(shift, answer);
             }
         });
         return answer;
@@ -147,6 +150,11 @@ final class ReleaseLifecycle implements Release {
     @Override
     public TrafficPolicy traffic() {
         return spec.traffic();
+    }
+
+    @Override
+    public boolean failsOnUnstable() {
+        return hooks.failsOnUnstable();
     }
 
     @Override

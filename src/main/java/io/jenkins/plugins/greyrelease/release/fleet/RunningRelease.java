@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.fleet;
 
+import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.Release.Command;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
@@ -7,6 +8,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
+import io.jenkins.plugins.greyrelease.release.TrafficShift;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.cluster.ClusterRollout;
@@ -18,10 +20,10 @@ import io.jenkins.plugins.greyrelease.release.decide.FleetState.Intent;
 import io.jenkins.plugins.greyrelease.release.decide.RemainingChecks;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.preflight.ReleaseStart;
-import io.jenkins.plugins.greyrelease.release.state.Amounts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -48,6 +50,7 @@ final class RunningRelease {
     private final LabelCommands labelCommands;
     private final BatchChecks checks;
     private final TrafficShifts shifts;
+    private final Optional<ReleaseHooks.StartedCheck> interrupted;
     private CompletableFuture<Void> noted = new CompletableFuture<>();
     private boolean closed;
 
@@ -65,10 +68,11 @@ final class RunningRelease {
         this.open = open;
         this.parts = parts;
         this.onEnd = onEnd;
-        this.soaks = new SoakTimers(parts.engine().scheduler(), parts.serial());
         this.tracker = new FleetTracker(open.state(), spec, parts.publisher(), rollouts);
+        this.soaks = new SoakTimers(parts, tracker, this::step);
         this.checks = new BatchChecks(parts.hooks(), parts.serial());
-        this.shifts = new TrafficShifts(tracker, spec.traffic());
+        this.shifts = new TrafficShifts(tracker, rollouts);
+        this.interrupted = open.attached() ? parts.hooks().lastStartedCheck() : Optional.empty();
         this.commands = new ReleaseCommands(tracker, checks, spec, release);
         this.labelCommands = new LabelCommands(parts, tracker, commands, rollouts);
         this.records = new ClusterRecords(open, parts);
@@ -112,7 +116,7 @@ final class RunningRelease {
     /** Stops driving the release; writes nothing more. */
     void detach() {
         closed = true;
-        shifts.end("this process stops driving release " + release);
+        shifts.fail(new Release.DetachedException(release));
         silent.close();
         noted.completeExceptionally(new ReleaseCommands.Refused("this process stops driving release " + release
                 + "; whether the clusters have noted what was asked shows when it is run again"));
@@ -159,8 +163,8 @@ final class RunningRelease {
     }
 
     /** See {@code Release.shift}. */
-    void shift(int share, CompletableFuture<String> answer) {
-        shifts.ask(share, checks.running(), answer);
+    void shift(TrafficShift shift, CompletableFuture<String> answer) {
+        shifts.ask(shift, checks.running(), answer);
         step();
     }
 
@@ -193,7 +197,6 @@ final class RunningRelease {
         }
         if (news instanceof RolloutEvent.Settled settled) {
             tracker.settled(cluster, settled);
-            shifts.settled(cluster, settled);
         } else if (news instanceof RolloutEvent.Wrote wrote) {
             parts.publisher().say(wrote.kind(), cluster, 0, wrote.why());
             return;
@@ -273,13 +276,11 @@ final class RunningRelease {
         if (closed) {
             return;
         }
-        FleetActions orders = FleetDecision.next(tracker.state());
+        FleetActions orders = decide();
         orders.goals().forEach((cluster, goal) -> order(cluster, goal, orders));
         for (Action action : orders.actions()) {
             if (action instanceof Action.Check check) {
                 check(check);
-            } else if (action instanceof Action.Soak soak) {
-                soak(soak.cluster());
             } else if (action instanceof Action.End end) {
                 end(end.outcome());
             }
@@ -287,9 +288,20 @@ final class RunningRelease {
         settle();
     }
 
+    /** Starts soaks before the goals are given, so that one write stores both the passed check and the soak's end. */
+    private FleetActions decide() {
+        FleetActions orders = FleetDecision.next(tracker.state());
+        boolean started = false;
+        for (Action action : orders.actions()) {
+            started |= action instanceof Action.Soak soak && soaks.start(soak);
+        }
+        return started ? FleetDecision.next(tracker.state()) : orders;
+    }
+
     /** Answers a pause that is written now, ends a stopped run, and cancels a check that is no longer needed. */
     private void settle() {
         labelCommands.settle();
+        shifts.settle();
         boolean still = tracker.state().paused() && tracker.pauseIsWritten();
         if (still || !tracker.state().paused()) {
             noted.complete(null);
@@ -315,28 +327,31 @@ final class RunningRelease {
         }
         turns.tell(rollout, goal, tracker.state(), reverts);
         tracker.state(tracker.state().with(tracker.state().standing(cluster).toward(goal, reverts)));
+        if (!goal.equals(rollout.goal())) {
+            tracker.leftGoal(cluster);
+        }
         rollout.order(goal, reverts);
     }
 
-    private void soak(String cluster) {
-        boolean begins = soaks.begin(cluster, spec.timing().soak(), () -> {
-            if (!closed) {
-                tracker.state(tracker.state().soakedNow(cluster));
-                step();
-            }
-        });
-        if (begins) {
-            parts.publisher()
-                    .say(
-                            Kind.SOAKING,
-                            cluster,
-                            0,
-                            "watches it at full size for "
-                                    + Amounts.of(spec.timing().soak()));
-        }
+    /**
+     * Whether another check has to run first. The host still runs the block that was running before a restart, and the
+     * check of another cluster would interrupt it.
+     */
+    private boolean yieldsToInterrupted(Action.Check check) {
+        return interrupted
+                .filter(first -> rollouts.containsKey(first.cluster()))
+                .filter(first -> !check.group().clusters().contains(first.cluster()))
+                .filter(first -> !tracker.troubled().contains(first.cluster()))
+                .filter(first -> rollouts.get(first.cluster()).goal() instanceof RolloutGoal.Grow grow
+                        && grow.batch() == first.batch()
+                        && !grow.passed())
+                .isPresent();
     }
 
     private void check(Action.Check check) {
+        if (yieldsToInterrupted(check)) {
+            return;
+        }
         boolean runs = checks.begin(
                 check, () -> ReleaseReports.report(release, tracker.state(), check.wave(), rollouts), verdict -> {
                     if (!closed) {

@@ -1,10 +1,15 @@
 package io.jenkins.plugins.greyrelease.release.fleet;
 
+import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
+import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.decide.FleetActions.Action;
+import io.jenkins.plugins.greyrelease.release.state.Amounts;
+import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.Executor;
 
 /**
  * Timers of clusters in the soak: they run at full size for a while before the old version goes.
@@ -12,30 +17,68 @@ import java.util.concurrent.Executor;
  * <p>Threads: everything happens on the release's own executor.
  */
 final class SoakTimers {
-    private final Scheduler scheduler;
-    private final Executor serial;
-    private final Map<String, Scheduler.Timer> timers = new TreeMap<>();
+    private final RunningRelease.Parts parts;
+    private final FleetTracker tracker;
+    private final Runnable onEnd;
+    private final Map<String, Running> timers = new HashMap<>();
 
-    SoakTimers(Scheduler scheduler, Executor serial) {
-        this.scheduler = scheduler;
-        this.serial = serial;
+    private record Running(int batch, Scheduler.Timer timer) {}
+
+    /** @param onEnd called after the end of a soak has changed the state */
+    SoakTimers(RunningRelease.Parts parts, FleetTracker tracker, Runnable onEnd) {
+        this.parts = parts;
+        this.tracker = tracker;
+        this.onEnd = onEnd;
     }
 
     /**
-     * Starts the timer of a cluster.
+     * Starts a soak, or continues that of an earlier process.
      *
-     * @return false if the cluster had a timer before
+     * @return whether the timer was started by this call
      */
-    boolean begin(String cluster, Duration length, Runnable over) {
-        if (timers.containsKey(cluster)) {
+    boolean start(Action.Soak soak) {
+        String cluster = soak.cluster();
+        CheckProgress progress = tracker.state().progress(cluster).in(soak.batch());
+        Running before = timers.get(cluster);
+        if (before != null && before.batch() == soak.batch() || mustWait(cluster, progress)) {
             return false;
         }
-        timers.put(cluster, scheduler.after(length, () -> serial.execute(over)));
+        if (before != null) {
+            before.timer().cancel();
+        }
+        Scheduler scheduler = parts.engine().scheduler();
+        Instant now = scheduler.now();
+        Duration length = tracker.state().spec().timing().soak();
+        // A stored end comes from another process, whose clock may be ahead. It never extends the soak.
+        Instant end = progress.soakEnd().filter(now.plus(length)::isAfter).orElse(now.plus(length));
+        Duration left = end.isAfter(now) ? Duration.between(now, end) : Duration.ZERO;
+        tracker.state(tracker.state().with(cluster, progress.withSoakEnd(end)));
+        timers.put(cluster, new Running(soak.batch(), scheduler.after(left, () -> parts.serial()
+                .execute(() -> end(soak)))));
+        String rest = progress.soakEnd().isPresent() ? "the remaining " + Amounts.of(left) + " of " : "";
+        parts.publisher().say(Kind.SOAKING, cluster, 0, "watches it at full size for " + rest + Amounts.of(length));
         return true;
+    }
+
+    /**
+     * The hold of a blue-green release counts from when the gateways have switched. A soak of an earlier process
+     * continues only after this process has seen that the pods are still healthy.
+     */
+    private boolean mustWait(String cluster, CheckProgress progress) {
+        boolean isConfirmed =
+                tracker.reachedGoal(cluster).filter(RolloutGoal.Grow::passed).isPresent();
+        return !isConfirmed
+                && (tracker.state().spec().traffic().switches()
+                        || progress.soakEnd().isPresent());
+    }
+
+    private void end(Action.Soak soak) {
+        tracker.state(tracker.state().soakedNow(soak));
+        onEnd.run();
     }
 
     /** Cancels all timers. */
     void cancel() {
-        timers.values().forEach(Scheduler.Timer::cancel);
+        timers.values().forEach(running -> running.timer().cancel());
     }
 }

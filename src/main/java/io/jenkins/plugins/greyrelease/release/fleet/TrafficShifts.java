@@ -2,15 +2,15 @@ package io.jenkins.plugins.greyrelease.release.fleet;
 
 import io.jenkins.plugins.greyrelease.plan.Wave;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
-import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
-import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
-import io.jenkins.plugins.greyrelease.release.cluster.RolloutEvent;
+import io.jenkins.plugins.greyrelease.release.TrafficShift;
+import io.jenkins.plugins.greyrelease.release.cluster.ClusterRollout;
 import io.jenkins.plugins.greyrelease.release.decide.FleetActions.Action;
-import io.jenkins.plugins.greyrelease.release.decide.FleetState.TrafficShift;
+import io.jenkins.plugins.greyrelease.release.decide.FleetState;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -20,51 +20,120 @@ import java.util.concurrent.CompletableFuture;
  */
 final class TrafficShifts {
     private final FleetTracker tracker;
-    private final TrafficPolicy policy;
-    private Set<String> waiting = Set.of();
-    private int share;
-    private CompletableFuture<String> answer = new CompletableFuture<>();
+    private final Map<String, ClusterRollout> rollouts;
+    private Optional<Pending> pending = Optional.empty();
 
-    TrafficShifts(FleetTracker tracker, TrafficPolicy policy) {
+    /**
+     * @param shifted the clusters that get the share
+     * @param kept the clusters that keep their higher share
+     */
+    private record Pending(int share, List<String> shifted, List<String> kept, CompletableFuture<String> answer) {}
+
+    TrafficShifts(FleetTracker tracker, Map<String, ClusterRollout> rollouts) {
         this.tracker = tracker;
-        this.policy = policy;
+        this.rollouts = rollouts;
     }
 
     /** Asks for a share, if a check runs and the release sets the weights of routes. */
-    void ask(int wanted, Optional<Action.Check> check, CompletableFuture<String> done) {
+    void ask(TrafficShift shift, Optional<Action.Check> check, CompletableFuture<String> answer) {
+        TrafficPolicy policy = tracker.state().spec().traffic();
         if (policy.switches()) {
-            done.completeExceptionally(new ReleaseCommands.Refused(
+            answer.completeExceptionally(new ReleaseCommands.Refused(
                     "blueGreen switches all requests at once, so it has no shares. Use canaryBatch with 'traffic'"));
         } else if (!policy.setsRoutes()) {
-            done.completeExceptionally(new ReleaseCommands.Refused(
+            answer.completeExceptionally(new ReleaseCommands.Refused(
                     "this release sets no weights of routes; give canaryBatch 'traffic', such as traffic: 'pods'"));
-        } else if (check.isEmpty()) {
-            done.completeExceptionally(new ReleaseCommands.Refused("no check of a batch is under way"));
+        } else if (check.map(Action.Check::wave)
+                .filter(wave -> wave.batch() == shift.batch()
+                        && wave.in(shift.cluster()).isPresent())
+                .isEmpty()) {
+            answer.completeExceptionally(new ReleaseCommands.Refused("no check of a batch is under way"));
         } else {
-            Wave wave = check.get().wave();
-            List<String> clusters =
-                    wave.targets().stream().map(Wave.Target::cluster).toList();
             end("another share is asked for");
-            waiting = new TreeSet<>(clusters);
-            share = wanted;
-            answer = done;
-            tracker.state(tracker.state().shifted(new TrafficShift(clusters, wave.batch(), wanted)));
+            pending = Optional.of(apply(shift, check.get().wave(), answer));
         }
     }
 
-    /** Called when a cluster has reached its goal. */
-    void settled(String cluster, RolloutEvent.Settled settled) {
-        boolean there = settled.goal() instanceof RolloutGoal.Grow grow
-                && grow.share() == share
-                && settled.move() instanceof RolloutAction.Reached;
-        if (there && waiting.remove(cluster) && waiting.isEmpty()) {
-            answer.complete("the new version gets " + share / 10.0 + " % of the requests");
+    private Pending apply(TrafficShift shift, Wave wave, CompletableFuture<String> answer) {
+        List<String> shifted = new ArrayList<>();
+        List<String> kept = new ArrayList<>();
+        for (Wave.Target target : wave.targets()) {
+            String cluster = target.cluster();
+            FleetState state = tracker.state();
+            if (isLastBatch(cluster, wave)
+                    && shift.isAccidentalDecrease(routed(cluster).orElse(shareOf(wave)), shareOf(wave))) {
+                kept.add(cluster);
+            } else {
+                shifted.add(cluster);
+                tracker.state(state.with(
+                        cluster, state.progress(cluster).in(wave.batch()).withShare(shift.share())));
+            }
         }
+        return new Pending(shift.share(), shifted, kept, answer);
+    }
+
+    private boolean isLastBatch(String cluster, Wave wave) {
+        return tracker.state().plan().waves().stream()
+                .noneMatch(
+                        each -> each.batch() > wave.batch() && each.in(cluster).isPresent());
+    }
+
+    /** Without weights, the share follows the pods, and the last batch has all of them. */
+    private int shareOf(Wave wave) {
+        List<Integer> weights = tracker.state().spec().traffic().weights();
+        return weights.isEmpty() ? TrafficPolicy.ALL : weights.get(Math.min(wave.batch(), weights.size()) - 1);
+    }
+
+    private OptionalInt routed(String cluster) {
+        Double routed = rollouts.get(cluster).routed();
+        return routed == null ? OptionalInt.empty() : OptionalInt.of((int) Math.round(routed * TrafficPolicy.ALL));
+    }
+
+    /** Answers when the gateways of all clusters have applied the share, also if they had it already. */
+    void settle() {
+        pending.filter(asked -> asked.shifted().stream().allMatch(cluster -> hasApplied(cluster, asked.share())))
+                .ifPresent(asked -> {
+                    pending = Optional.empty();
+                    asked.answer().complete(describe(asked));
+                });
+    }
+
+    private boolean hasApplied(String cluster, int share) {
+        return tracker.reachedGoal(cluster)
+                .filter(goal -> goal.check().share().equals(OptionalInt.of(share)))
+                .isPresent();
+    }
+
+    private String describe(Pending asked) {
+        List<String> parts = new ArrayList<>();
+        if (asked.shifted().stream().anyMatch(cluster -> routed(cluster).orElse(asked.share()) == asked.share())) {
+            parts.add("the new version gets " + asked.share() / 10.0 + " % of the requests");
+        }
+        asked.shifted().stream()
+                .filter(cluster -> routed(cluster).orElse(asked.share()) != asked.share())
+                .forEach(cluster -> parts.add(keeps(cluster) + ", because only one version has pods there"));
+        asked.kept()
+                .forEach(
+                        cluster -> parts.add(keeps(cluster) + ", because this is its last batch. To lower the share to "
+                                + TrafficPolicy.percent(asked.share()) + " there, set 'allowDecrease: true'"));
+        return String.join("; ", parts);
+    }
+
+    private String keeps(String cluster) {
+        String share = routed(cluster).stream()
+                .mapToObj(TrafficPolicy::percent)
+                .findFirst()
+                .orElse("its share");
+        return "the new version keeps " + share + " of the requests in " + cluster;
     }
 
     /** Ends the wait for a share. */
     void end(String why) {
-        waiting = Set.of();
-        answer.completeExceptionally(new ReleaseCommands.Refused(why));
+        fail(new ReleaseCommands.Refused(why));
+    }
+
+    void fail(RuntimeException cause) {
+        pending.ifPresent(asked -> asked.answer().completeExceptionally(cause));
+        pending = Optional.empty();
     }
 }

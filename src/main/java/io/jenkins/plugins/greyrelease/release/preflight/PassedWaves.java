@@ -7,10 +7,10 @@ import java.util.List;
 /**
  * How many waves of a release under way have passed their checks, as its clusters show it. In doubt a check runs again.
  *
- * <p>Labels prove that the waves before a cluster's batch have passed, and that batch too if the cluster is being
- * promoted. A cluster that has ended has no labels, and only the plan tells which waves it was in. But the plan is made
- * of today's numbers of pods: a cluster that was scaled after its end is in other waves than it was. So the plan alone
- * never passes a wave in which another cluster still has something to do.
+ * <p>Labels prove that the waves before a cluster's batch have passed, and that batch too if a label says so or the
+ * cluster is being promoted. A cluster that has ended has no labels, and only the plan tells which waves it was in. But
+ * the plan is made of today's numbers of pods: a cluster that was scaled after its end is in other waves than it was.
+ * So the plan alone never passes a wave in which another cluster still has something to do.
  */
 final class PassedWaves {
     private PassedWaves() {}
@@ -40,7 +40,9 @@ final class PassedWaves {
     }
 
     private static int byLabels(RolloutContext place) {
-        return place.standing().stage() == Stage.PROMOTING ? place.batch() : place.batch() - 1;
+        return place.standing().stage() == Stage.PROMOTING || place.check().passed()
+                ? place.batch()
+                : place.batch() - 1;
     }
 
     private static boolean ends(RolloutContext place) {

@@ -23,8 +23,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * Runs preflight in all clusters and decides whether a new release begins, one that is under way goes on, or neither.
@@ -278,8 +279,8 @@ public final class ReleaseStart {
                 WaveGroup.of(plan).stream()
                         .map(each -> group(each, plan, places))
                         .toList(),
-                new TreeSet<>(),
-                Optional.empty());
+                Set.of(),
+                found.stream().collect(Collectors.toMap(RolloutContext::name, RolloutContext::check)));
         String release = attached.orElse(newId);
         return new Result.Open(
                 release,

@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
+import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
@@ -32,7 +33,7 @@ import java.util.Optional;
  * @param limits the numbers agreed
  * @param standing how far the release is there
  * @param pods those that it had when a process went on with the release; empty: it was not under way there
- * @param batch the highest batch that has begun; 0: none
+ * @param check the highest batch that has started, and what its check has achieved
  * @param already whether the new version ran there before the release began
  * @param pause why the release is paused, from the labels; empty: it is not
  * @param backAll whether its labels say that the whole release rolls back
@@ -49,7 +50,7 @@ public record RolloutContext(
         PreflightResult.Limits limits,
         RolloutProgress standing,
         Optional<PodCounts> pods,
-        int batch,
+        CheckProgress check,
         boolean already,
         Optional<PauseReason> pause,
         boolean backAll,
@@ -112,7 +113,7 @@ public record RolloutContext(
                 unknown.limits(),
                 new RolloutProgress(member.name(), Stage.FORWARD, 0, 0, true, false, 0),
                 Optional.empty(),
-                0,
+                CheckProgress.NONE,
                 false,
                 Optional.empty(),
                 false,
@@ -120,6 +121,11 @@ public record RolloutContext(
                 List.of(),
                 UnappliedFields.NOTHING,
                 List.of());
+    }
+
+    /** The highest batch that has started; 0: none. */
+    public int batch() {
+        return check.batch();
     }
 
     /** Whether it is one of {@link #silent}. */
@@ -144,7 +150,7 @@ public record RolloutContext(
                 limits,
                 standing,
                 Optional.empty(),
-                0,
+                CheckProgress.NONE,
                 false,
                 Optional.empty(),
                 false,
@@ -156,7 +162,7 @@ public record RolloutContext(
 
     private RolloutContext with(List<String> remarks, UnappliedFields rest, List<String> changed) {
         return new RolloutContext(
-                member, selector, fresh, old, limits, standing, pods, batch, already, pause, backAll, refusal, remarks,
+                member, selector, fresh, old, limits, standing, pods, check, already, pause, backAll, refusal, remarks,
                 rest, changed);
     }
 
@@ -201,7 +207,7 @@ public record RolloutContext(
 
     /** Whether the release had begun here before this process drove it. */
     public boolean hasBegun() {
-        return batch > 0 || standing.stage() != Stage.UNTOUCHED && standing.stage() != Stage.FORWARD;
+        return batch() > 0 || standing.stage() != Stage.UNTOUCHED && standing.stage() != Stage.FORWARD;
     }
 
     /** Its name. */

@@ -16,6 +16,7 @@ import io.jenkins.plugins.greyrelease.release.preflight.PreflightResult.Limits;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
 import io.jenkins.plugins.greyrelease.release.snapshot.PreflightObjects;
 import io.jenkins.plugins.greyrelease.release.snapshot.PreflightReader;
+import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
@@ -76,7 +77,7 @@ public final class RolloutRecovery {
                     limits,
                     new RolloutProgress(cluster.name(), Stage.NEW, limits.desired(), 0, false, false, 0),
                     Optional.empty(),
-                    0,
+                    CheckProgress.NONE,
                     !byThisRelease,
                     Optional.empty(),
                     false,
@@ -170,7 +171,7 @@ public final class RolloutRecovery {
                         phase == ReleasePhase.BACK_ALL,
                         batch > 0 ? -1 : 0),
                 Optional.of(PodCounts.of(sets, fresh)),
-                batch,
+                CheckProgress.read(stable, batch),
                 false,
                 PauseReason.read(Workloads.label(stable, ReleaseLabels.PAUSED)),
                 goesBack(stable),

@@ -269,14 +269,7 @@ public final class SupersededRelease {
         ReleaseSpec spec = asked(List.copyOf(places.keySet()), held);
         Plan plan = Plan.of(PlanBinding.of(spec), desired);
         FleetState state = new FleetState(
-                plan,
-                spec,
-                Intent.BACK,
-                Optional.empty(),
-                standings,
-                WaveGroup.of(plan),
-                new TreeSet<>(),
-                Optional.empty());
+                plan, spec, Intent.BACK, Optional.empty(), standings, WaveGroup.of(plan), Set.of(), Map.of());
         String release = Workloads.label(stable, ReleaseLabels.RELEASE);
         return new ReleaseStart.Result.Open(
                 release,

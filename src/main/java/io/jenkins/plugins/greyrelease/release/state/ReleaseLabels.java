@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.state;
 
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -60,6 +61,21 @@ public final class ReleaseLabels {
     public static final String SETTLED = PREFIX + "settled";
     /** Their restarts at that time: one more fails the batch. On stable. */
     public static final String RESTARTS = PREFIX + "restarts";
+    /**
+     * The batch whose check has passed, while no later batch has started in this cluster. On stable. See {@link
+     * CheckProgress}.
+     */
+    public static final String PASSED = PREFIX + "passed";
+
+    /** A batch and the share of requests that its check has set, in tenths of a percent: {@code 1-400}. On stable. */
+    public static final String SHARE = PREFIX + "share";
+
+    /** A batch and the end of the soak after it, in milliseconds since the epoch. On stable. */
+    public static final String SOAK_END = PREFIX + "soak-end";
+
+    /** The labels of a {@link CheckProgress}. */
+    public static final List<String> OF_CHECKS = List.of(PASSED, SHARE, SOAK_END);
+
     /** The release is paused until a person says how to go on, and why: see {@link PauseReason}. On stable. */
     public static final String PAUSED = PREFIX + "paused";
 

@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.release.CheckNotes;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
+import io.jenkins.plugins.greyrelease.release.ReleaseHooks.StartedCheck;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
@@ -37,10 +38,12 @@ public final class ReleaseRun implements ReleaseHooks {
     private final IfBusy ifBusy;
     private final ReleaseNotices notices;
     private final CheckNotes notes;
+    private final LastCheck lastCheck;
     /** Events that came before {@code start} had returned the release. */
     private final List<ReleaseEvent> early = new ArrayList<>();
 
     private Optional<SavedRelease> planned = Optional.empty();
+    private volatile boolean failsOnUnstable;
     private List<UndoPlan.Target> undone = List.of();
 
     /** The outcome, if it is known beforehand that no release will start. */
@@ -60,6 +63,7 @@ public final class ReleaseRun implements ReleaseHooks {
         this.ifBusy = ifBusy;
         this.notices = new ReleaseNotices(host.run(), spec, host.newsMemory());
         this.notes = new HostNotes(host);
+        this.lastCheck = new LastCheck(host);
     }
 
     /** A rollback that changes nothing: it only logs the reason and ends with this status. */
@@ -78,6 +82,17 @@ public final class ReleaseRun implements ReleaseHooks {
     ReleaseRun undoing(List<UndoPlan.Target> clusters) {
         undone = List.copyOf(clusters);
         return this;
+    }
+
+    /** Sets whether a check that makes the build's result worse fails; to be called before {@link #start}. */
+    ReleaseRun failingOnUnstable(boolean fails) {
+        failsOnUnstable = fails;
+        return this;
+    }
+
+    @Override
+    public boolean failsOnUnstable() {
+        return failsOnUnstable;
     }
 
     /** Refuses the release unless it is the one that was planned; to be called before {@link #start}. */
@@ -160,6 +175,11 @@ public final class ReleaseRun implements ReleaseHooks {
     }
 
     @Override
+    public Optional<StartedCheck> lastStartedCheck() {
+        return lastCheck.started();
+    }
+
+    @Override
     public CheckNotes notes() {
         return notes;
     }
@@ -185,9 +205,19 @@ public final class ReleaseRun implements ReleaseHooks {
         if (!hasBlock) {
             return CompletableFuture.completedFuture(NOT_ASKED_FOR);
         }
+        Optional<Verdict> failedBefore = lastCheck.failure(batch);
+        if (failedBefore.isPresent()) {
+            aborted |= failedBefore.get() instanceof Verdict.Aborted;
+            return CompletableFuture.completedFuture(failedBefore.get());
+        }
+        lastCheck.start(batch);
         CompletableFuture<Verdict> block = host.block(BatchEnvironment.of(spec, batch), BatchEnvironment.label(batch));
-        CompletableFuture<Verdict> verdict = block.thenApply(answer -> {
+        CompletableFuture<Verdict> verdict = block.thenApply(given -> {
+            Verdict answer = failsOnUnstable && given instanceof Verdict.Marked marked
+                    ? new Verdict.Rejected(marked.mark().describe())
+                    : given;
             aborted |= answer instanceof Verdict.Aborted;
+            lastCheck.end(answer);
             return answer;
         });
         verdict.whenComplete((answer, failure) -> {
@@ -203,6 +233,9 @@ public final class ReleaseRun implements ReleaseHooks {
         if (event.kind() != ReleaseEvent.Kind.APPROVAL) {
             // the approval has logged this itself
             host.log(event);
+        }
+        if (event.kind() == ReleaseEvent.Kind.RESUMED && event.cluster().isEmpty()) {
+            lastCheck.forgetFailure();
         }
         host.event(event);
         synchronized (early) {

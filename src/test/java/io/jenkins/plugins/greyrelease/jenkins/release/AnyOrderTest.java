@@ -3,16 +3,30 @@ package io.jenkins.plugins.greyrelease.jenkins.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.release.Release;
+import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.Rig;
+import io.jenkins.plugins.greyrelease.simulator.controllers.node.ImageBehaviour;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
+import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import io.jenkins.plugins.greyrelease.step.gate.LogGateSpec;
+import io.jenkins.plugins.greyrelease.step.gate.MetricGateSpec;
+import io.jenkins.plugins.greyrelease.step.release.TrafficShiftSpec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * After a restart of the controller runs, releases, pages and the ends of runs come in any order. Each step finds what
@@ -239,6 +253,113 @@ class AnyOrderTest {
 
         assertThat(underWay.join().picture().clusters()).hasSize(1);
         assertThat(underWay.join().id()).isEqualTo(release);
+    }
+
+    private static Stream<Arguments> stepsThatWait() {
+        Map<StepSpec, Map<String, Object>> steps = new LinkedHashMap<>();
+        steps.put(TrafficShiftSpec.TRAFFIC_SHIFT, Map.of("weight", 40));
+        steps.put(LogGateSpec.LOG_GATE, Map.of("pattern", "ERROR", "measure", "2m"));
+        steps.put(MetricGateSpec.METRIC_GATE, Map.of("measure", "2m"));
+        return steps.entrySet().stream().flatMap(step -> Stream.of(true, false)
+                .map(orderly -> Arguments.of(Named.of(step.getKey().name(), step.getKey()), step.getValue(), orderly)));
+    }
+
+    @ParameterizedTest(name = "{0}, orderly shutdown: {2}")
+    @MethodSource("stepsThatWait")
+    void aStepInTheBlockContinuesWhateverResumesFirst(StepSpec step, Map<String, Object> arguments, boolean orderly) {
+        for (List<Integer> order : orders(3)) {
+            RestartedRun run =
+                    new RestartedRun(StepCatalog.CANARY_BATCH, Map.of("traffic", Map.of("weights", List.of(1, 100))));
+            CompletableFuture<StepOutcome> before = run.startInBlock(step, arguments);
+            run.rig.time.advance(Duration.ofSeconds(1));
+            run.restart(orderly);
+            assertThat(before).as("a shutdown is not a result").isNotDone();
+
+            List<CompletableFuture<StepOutcome>> after = new ArrayList<>();
+            List<Runnable> comers =
+                    List.of(run::resumeReleases, run::resumeStep, () -> after.add(run.startInBlock(step, arguments)));
+            for (int each : order) {
+                comers.get(each).run();
+                run.rig.time.advance(Duration.ofSeconds(45));
+            }
+            run.rig.until(after.get(0)::isDone);
+
+            StepOutcome outcome = after.get(0).join();
+            assertThat(outcome.status()).as(order + " " + outcome.message()).isEqualTo(Status.SUCCESS);
+            assertThat(run.share()).as(order::toString).isEqualTo(step == TrafficShiftSpec.TRAFFIC_SHIFT ? 0.4 : 0.01);
+            assertThat(run.finish().status()).isEqualTo(Status.SUCCESS);
+        }
+    }
+
+    @Test
+    void aHoldContinuesWithoutItsCheckWhateverResumesFirst() {
+        for (List<Integer> order : orders(2)) {
+            RestartedRun run = new RestartedRun(StepCatalog.named("blueGreen").orElseThrow(), Map.of("hold", "30m"));
+            run.check.complete(new Verdict.Passed());
+            run.rig.time.advance(Duration.ofMinutes(20));
+            run.restart(false);
+            List<Runnable> comers = List.of(run::resumeReleases, run::resumeStep);
+            order.forEach(each -> comers.get(each).run());
+
+            Duration restarted = run.rig.time.elapsed();
+            assertThat(run.finish().status()).isEqualTo(Status.SUCCESS);
+            assertThat(run.callbacks.blocks).isEmpty();
+            assertThat(run.rig.time.elapsed().minus(restarted))
+                    .isBetween(Duration.ofMinutes(10), Duration.ofMinutes(12));
+        }
+    }
+
+    @Test
+    void aCheckThatFailedWhileItsClusterWasDownIsNotAskedAgain() {
+        RestartedRun run = new RestartedRun(StepCatalog.CANARY_BATCH, Map.of());
+        run.rig.ports.get("gd9-a").down();
+        run.check.complete(new Verdict.Rejected("errors"));
+        run.rig.time.advance(Duration.ofSeconds(10));
+        run.restart(false);
+        run.rig.ports.get("gd9-a").up();
+        run.resumeReleases();
+        run.resumeStep();
+
+        assertThat(run.finish().status()).isEqualTo(Status.FAILURE);
+        assertThat(run.callbacks.blocks).isEmpty();
+        run.rig.assertClean("gd9-a", "cart", "cart:v1", 4);
+    }
+
+    @Test
+    void aCheckThatFailedRunsAgainWhenAUserResumesAfterARestart() {
+        RestartedRun run = new RestartedRun(StepCatalog.CANARY_BATCH, Map.of("onFailure", "pause"));
+        run.check.complete(new Verdict.Rejected("errors"));
+        run.rig.time.advance(Duration.ofMinutes(1));
+        run.restart(true);
+        run.resumeReleases();
+        run.resumeStep();
+        run.rig.time.advance(Duration.ofMinutes(1));
+        run.release().command(Release.Command.RESUME, "Ann");
+
+        assertThat(run.finish().status()).isEqualTo(Status.SUCCESS);
+        assertThat(run.callbacks.blocks).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gd9-a", "gd9-b"})
+    void theCheckThatWasRunningComesBeforeThatOfAnotherCluster(String running) {
+        String other = running.equals("gd9-a") ? "gd9-b" : "gd9-a";
+        rig.images.get(other).set("cart:v2", ImageBehaviour.NORMAL.pullsIn(Duration.ofMinutes(1)));
+        Map<String, Object> given = new LinkedHashMap<>(arguments("cart", running));
+        given.putAll(Map.of("clusters", List.of("gd9-a", "gd9-b"), "maxParallel", 2));
+        Run before = new Run(rig);
+        before.judge = label -> new CompletableFuture<>();
+        ManagedRelease first = controller.attend(null, CART, StepCatalog.CANARY_BATCH, given, before);
+        rig.time.advance(Duration.ofMinutes(3));
+        assertThat(before.blocks).containsExactly("batch 1/2 " + running);
+
+        restart(disk);
+        Run after = new Run(rig);
+        controller.attend(first.id(), CART, StepCatalog.CANARY_BATCH, given, after);
+        controller.resume(run -> true);
+        rig.until(() -> after.outcome != null);
+
+        assertThat(after.blocks).startsWith("batch 1/2 " + running).hasSize(4);
     }
 
     @Test

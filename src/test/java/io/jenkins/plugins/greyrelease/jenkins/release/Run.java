@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.RunNotifier;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
@@ -12,6 +13,7 @@ import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -27,12 +29,21 @@ final class Run implements RunCallbacks {
 
     StepOutcome outcome;
     boolean failing;
+
+    /** The batch of the latest block. */
+    Optional<EnclosingBatch> batch = Optional.empty();
+
     Function<String, CompletableFuture<Verdict>> judge =
             label -> CompletableFuture.completedFuture(new Verdict.Passed());
 
     @Override
     public void log(String line) {
         log.add(line);
+    }
+
+    @Override
+    public Optional<EnclosingBatch> batch() {
+        return batch;
     }
 
     @Override
@@ -50,8 +61,9 @@ final class Run implements RunCallbacks {
     @Override
     public CompletableFuture<Verdict> block(Map<String, String> environment, String label) {
         blocks.add(label);
+        batch = EnclosingBatch.of(environment);
         return judge.apply(label).thenApply(verdict -> {
-            if (verdict instanceof Verdict.Passed) {
+            if (verdict.good()) {
                 rig.invariants.permit(
                         environment.get("GREY_CLUSTER"),
                         environment.get("GREY_APP"),

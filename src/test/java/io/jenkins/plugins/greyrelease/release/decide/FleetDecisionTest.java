@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.decide.FleetActions.Action;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState.Intent;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
+import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -80,9 +81,12 @@ class FleetDecisionTest {
             full = grown(full, "a", batch);
             full = full.passed(full.groupOf("a"));
         }
-        assertThat(FleetDecision.next(full).goals()).containsEntry("a", new RolloutGoal.Grow(3, 10));
-        assertThat(FleetDecision.next(full).actions()).containsExactly(new Action.Soak("a"));
-        FleetState soaked = at(full.soakedNow("a"), "b", Stage.FORWARD);
+        assertThat(FleetDecision.next(full).goals())
+                .containsEntry(
+                        "a",
+                        new RolloutGoal.Grow(3, 10, false, CheckProgress.of(3).withPassed()));
+        assertThat(FleetDecision.next(full).actions()).containsExactly(new Action.Soak("a", 3));
+        FleetState soaked = at(full.soakedNow(new Action.Soak("a", 3)), "b", Stage.FORWARD);
         assertThat(FleetDecision.next(soaked).goals())
                 .containsEntry("a", new RolloutGoal.Promote())
                 .containsEntry("b", new RolloutGoal.Hold());
@@ -279,13 +283,6 @@ class FleetDecisionTest {
                 .maxFailedClusters(maxFailedClusters)
                 .build();
         return new FleetState(
-                plan,
-                spec,
-                Intent.FORWARD,
-                Optional.empty(),
-                standings,
-                WaveGroup.of(plan),
-                Set.of(),
-                Optional.empty());
+                plan, spec, Intent.FORWARD, Optional.empty(), standings, WaveGroup.of(plan), Set.of(), Map.of());
     }
 }

@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.Rig;
+import io.jenkins.plugins.greyrelease.release.TrafficShift;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -70,7 +71,7 @@ class BlueGreenTest {
     @Test
     void aShiftIsRejectedBecauseThereAreNoShares() {
         CompletableFuture<String> shift =
-                shop.untilCheck(Shop.blueGreen()).release().shift(100);
+                shop.untilCheck(Shop.blueGreen()).release().shift(new TrafficShift("gd9-a", 1, 100, false));
         shop.rig.until(shift::isDone);
 
         assertThatThrownBy(shift::join).hasMessageContaining("blueGreen switches all requests at once");

@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.release.Release.Command;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.release.TrafficShift;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.Rbac;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedClusterPort;
 import java.time.Duration;
@@ -94,7 +95,7 @@ class ProbeTest {
         rig.judge = batch -> new CompletableFuture<>();
         Release release = started();
         rig.until(() -> rig.checks.size() == 1);
-        CompletableFuture<String> shift = release.shift(200);
+        CompletableFuture<String> shift = release.shift(new TrafficShift("gd9-a", 1, 200, false));
         rig.untilSaid("send 20 % of the requests of HTTPRoute/cart to the new version");
         Duration written = rig.time.elapsed();
         rig.until(shift::isDone);

@@ -19,6 +19,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Capacity;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.OnFailure;
 import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.release.TrafficShift;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -275,7 +276,7 @@ class TrafficReleaseTest {
         };
         Release release = rig.start(spec(weights(5, 200, 1000)));
         rig.until(() -> verdicts.size() == 1);
-        CompletableFuture<String> asked = release.shift(100);
+        CompletableFuture<String> asked = release.shift(new TrafficShift("gd9-a", 1, 100, false));
         rig.until(asked::isDone);
         assertThat(asked.join()).isEqualTo("the new version gets 10.0 % of the requests");
         assertThat(weight("cart-canary")).isEqualTo(100);
@@ -287,7 +288,7 @@ class TrafficReleaseTest {
         verdicts.get(1).complete(new Verdict.Passed());
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         endsClean(before, "cart:v2");
-        CompletableFuture<String> late = release.shift(10);
+        CompletableFuture<String> late = release.shift(new TrafficShift("gd9-a", 1, 10, false));
         rig.until(late::isDone);
         assertThat(late).isCompletedExceptionally();
     }

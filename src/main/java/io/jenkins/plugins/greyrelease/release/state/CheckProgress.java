@@ -1,0 +1,83 @@
+package io.jenkins.plugins.greyrelease.release.state;
+
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What the check of one batch has achieved in one cluster. It is stored in labels of the stable Deployment, so that the
+ * next process does not repeat a check, change the share of requests, or start a soak again. Each label names its
+ * batch, so the next batch needs no write to discard it.
+ *
+ * @param batch counted from 1; 0: none
+ * @param passed whether the check has passed
+ * @param share tenths of a percent of the requests that the check has set; empty: the batch's own share applies
+ * @param soakEnd when the soak after this batch ends; empty: it has not started
+ */
+public record CheckProgress(int batch, boolean passed, OptionalInt share, Optional<Instant> soakEnd) {
+    public static final CheckProgress NONE = of(0);
+
+    private static final Pattern BATCH_AND_VALUE = Pattern.compile("(\\d{1,9})-(\\d{1,15})");
+
+    /** A batch whose check has achieved nothing yet. */
+    public static CheckProgress of(int batch) {
+        return new CheckProgress(batch, false, OptionalInt.empty(), Optional.empty());
+    }
+
+    /** Reads the labels for this batch. Those of another batch, and malformed ones, are ignored. */
+    public static CheckProgress read(Deployment stable, int batch) {
+        boolean passed =
+                batch > 0 && Workloads.label(stable, ReleaseLabels.PASSED).equals(Integer.toString(batch));
+        return new CheckProgress(
+                batch,
+                passed,
+                value(stable, ReleaseLabels.SHARE, batch).stream()
+                        .filter(share -> share <= TrafficPolicy.ALL)
+                        .mapToInt(Long::intValue)
+                        .findFirst(),
+                value(stable, ReleaseLabels.SOAK_END, batch)
+                        .filter(end -> passed)
+                        .map(Instant::ofEpochMilli));
+    }
+
+    private static Optional<Long> value(Deployment stable, String label, int batch) {
+        Matcher parts = BATCH_AND_VALUE.matcher(Workloads.label(stable, label));
+        return parts.matches() && Integer.parseInt(parts.group(1)) == batch
+                ? Optional.of(Long.parseLong(parts.group(2)))
+                : Optional.empty();
+    }
+
+    /** The labels that store it. */
+    public Map<String, String> labels() {
+        Map<String, String> labels = new LinkedHashMap<>();
+        if (passed) {
+            labels.put(ReleaseLabels.PASSED, Integer.toString(batch));
+        }
+        share.ifPresent(tenths -> labels.put(ReleaseLabels.SHARE, batch + "-" + tenths));
+        soakEnd.ifPresent(end -> labels.put(ReleaseLabels.SOAK_END, batch + "-" + end.toEpochMilli()));
+        return labels;
+    }
+
+    /** This progress if it belongs to that batch, otherwise none. */
+    public CheckProgress in(int other) {
+        return other == batch ? this : of(other);
+    }
+
+    public CheckProgress withPassed() {
+        return new CheckProgress(batch, true, share, soakEnd);
+    }
+
+    public CheckProgress withShare(int tenths) {
+        return new CheckProgress(batch, passed, OptionalInt.of(tenths), soakEnd);
+    }
+
+    public CheckProgress withSoakEnd(Instant end) {
+        return new CheckProgress(batch, true, share, Optional.of(end));
+    }
+}

@@ -1,0 +1,85 @@
+package io.jenkins.plugins.greyrelease.step.release;
+
+import io.jenkins.plugins.greyrelease.release.BuildMark;
+import io.jenkins.plugins.greyrelease.release.Release;
+import io.jenkins.plugins.greyrelease.release.TrafficShift;
+import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
+import io.jenkins.plugins.greyrelease.step.RunningTask;
+import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepOutcome;
+import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code trafficShift}: asks the enclosing release for a share, and waits until the gateways have applied it. */
+final class TrafficShiftRun implements RunningTask {
+    private final StepEnvironment host;
+    private final TrafficShiftArgs args;
+    private final CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
+    private volatile String status = "waits for its release to resume";
+
+    TrafficShiftRun(StepEnvironment host, TrafficShiftArgs args) {
+        this.host = host;
+        this.args = args;
+    }
+
+    @Override
+    public CompletableFuture<StepOutcome> start() {
+        Optional<EnclosingBatch> batch = host.batch();
+        if (batch.isEmpty()) {
+            end(Status.REFUSED, "no release is under way here: call it in the block of canaryBatch");
+            return outcome;
+        }
+        Optional<BuildMark> mark = host.buildMark();
+        TrafficShift shift = new TrafficShift(
+                batch.get().clusters().get(0), batch.get().batch(), args.share(), args.allowDecrease());
+        // Storing a text saves the pipeline. After a crash, it must not resume at an earlier step with another share.
+        host.keep("started", "true")
+                .thenCompose(saved -> host.awaitSurrounding())
+                .thenCompose(release -> shift(release, shift, mark))
+                .whenComplete(this::answered);
+        return outcome;
+    }
+
+    private CompletableFuture<String> shift(Release release, TrafficShift shift, Optional<BuildMark> mark) {
+        if (outcome.isDone()) {
+            return CompletableFuture.failedFuture(new CancellationException("the step was stopped"));
+        }
+        if (mark.isPresent() && release.failsOnUnstable() && shift.share() > 0) {
+            return CompletableFuture.failedFuture(
+                    new RefusedException(mark.get().describe() + ", so the share of requests was not changed"));
+        }
+        status = "waits for the gateways to follow";
+        return release.shift(shift);
+    }
+
+    private void answered(String answer, Throwable failure) {
+        if (failure == null) {
+            host.log("trafficShift: " + answer);
+            end(Status.SUCCESS, "");
+        } else if (Causes.of(failure) instanceof Release.DetachedException) {
+            // Either Jenkins is shutting down and starts this step again later, or the release step interrupts it.
+            status = "waits for its release to resume";
+        } else {
+            end(Status.FAILURE, Causes.words(Causes.of(failure)));
+        }
+    }
+
+    private void end(Status result, String message) {
+        outcome.complete(new StepOutcome(result, message, Map.of()));
+    }
+
+    @Override
+    public void stop(String by) {
+        end(Status.ABORTED, "stopped by " + by);
+    }
+
+    @Override
+    public String status() {
+        return status;
+    }
+}
