@@ -12,4 +12,12 @@ public final class Result implements Serializable {
     public static final Result ABORTED = null;
 
     private Result() {}
+
+    public static Result fromString(String s) {
+        throw new UnsupportedOperationException();
+    }
+
+    public boolean isWorseThan(Result that) {
+        throw new UnsupportedOperationException();
+    }
 }

@@ -1,5 +1,7 @@
 package org.jenkinsci.plugins.workflow.graph;
 
+import org.jenkinsci.plugins.workflow.graph.BlockStartNode;
+
 import hudson.model.Action;
 import hudson.model.Actionable;
 import java.io.IOException;
@@ -18,6 +20,18 @@ public abstract class FlowNode extends Actionable {
     }
 
     public List<String> getAllEnclosingIds() {
+        throw new UnsupportedOperationException();
+    }
+
+    public String getEnclosingId() {
+        throw new UnsupportedOperationException();
+    }
+
+    public List<? extends BlockStartNode> getEnclosingBlocks() {
+        throw new UnsupportedOperationException();
+    }
+
+    public String getDisplayFunctionName() {
         throw new UnsupportedOperationException();
     }
 

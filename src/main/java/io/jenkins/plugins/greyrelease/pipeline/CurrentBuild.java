@@ -37,7 +37,11 @@ public final class CurrentBuild {
     /** Makes the result worse; never better. A word that Jenkins does not know is a failure, as there. */
     public void setResult(String name) {
         if (name != null) {
-            build().worsen(BuildResult.fromString(name));
+            BuildResult result = BuildResult.fromString(name);
+            if (result.compareTo(build().result().orElse(BuildResult.SUCCESS)) > 0) {
+                engine.scope().marks().addAssigned(result);
+            }
+            build().worsen(result);
         }
     }
 

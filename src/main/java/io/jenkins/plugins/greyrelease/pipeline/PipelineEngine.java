@@ -202,7 +202,7 @@ final class PipelineEngine implements PipelineRun {
         return scope().removed().contains(variable);
     }
 
-    private StepScope scope() {
+    StepScope scope() {
         return current == null ? StepScope.TOP : current.scope();
     }
 

@@ -229,6 +229,12 @@ final class StepRun implements StepContext {
     }
 
     @Override
+    public void worsen(BuildResult result) {
+        build().worsen(result);
+        scope().marks().add(result, spec().name());
+    }
+
+    @Override
     public void mark(StepStatus newStatus, String why) {
         status = newStatus;
         message = why;

@@ -10,13 +10,15 @@ public final class ProposedRelease {
     private static final String NAMESPACE = "namespace";
     private static final String CLUSTERS = "clusters";
     private static final String BATCHES = "batches";
+    private static final String FAIL_ON_UNSTABLE = CheckParameters.FAIL_ON_UNSTABLE.name();
 
     private ProposedRelease() {}
 
     /**
      * The arguments of {@code canaryBatch} that bring it.
      *
-     * @param own the arguments of the step that proposes it: its namespace, clusters and batches are the release's too
+     * @param own the arguments of the step that proposes it: those that {@code canaryBatch} also has apply to the
+     *     release
      * @param app {@code cart}, or {@code shop/cart} for one of another namespace
      * @param patch for the app's manifest
      */
@@ -31,6 +33,9 @@ public final class ProposedRelease {
             arguments.put(CLUSTERS, own.value(CLUSTERS));
         }
         arguments.put(BATCHES, own.has(BATCHES) ? own.value(BATCHES) : new ArrayList<>(List.of(1, "rest")));
+        if (own.has(FAIL_ON_UNSTABLE)) {
+            arguments.put(FAIL_ON_UNSTABLE, own.value(FAIL_ON_UNSTABLE));
+        }
         arguments.put("patch", patch);
         return arguments;
     }

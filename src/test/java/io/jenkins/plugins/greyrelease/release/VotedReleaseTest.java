@@ -61,7 +61,7 @@ class VotedReleaseTest {
                     batch.batch() + "/" + batch.batches(),
                     batch.places().get(0).cluster());
             assertThat(release.changes()).containsExactly("spec.containers.server.image: cart:v1 → cart:v2");
-            assertThat(ApprovalSummary.of(Optional.of(release), desk.ballot, List.of()))
+            assertThat(ApprovalSummary.of(Optional.of(release), desk.ballot, Optional.empty(), List.of()))
                     .anyMatch(line -> line.startsWith("batch " + batch.batch() + " in gd9-a: batch " + batch.batch()))
                     .contains("  spec.containers.server.image: cart:v1 → cart:v2")
                     .filteredOn(line ->

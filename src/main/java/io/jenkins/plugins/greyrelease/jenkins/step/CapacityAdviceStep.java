@@ -50,6 +50,15 @@ public final class CapacityAdviceStep extends GreyStep {
         set("apply", apply);
     }
 
+    public Object getFailOnUnstable() {
+        return given("failOnUnstable");
+    }
+
+    @DataBoundSetter
+    public void setFailOnUnstable(Object failOnUnstable) {
+        set("failOnUnstable", failOnUnstable);
+    }
+
     public Object getBatches() {
         return given("batches");
     }

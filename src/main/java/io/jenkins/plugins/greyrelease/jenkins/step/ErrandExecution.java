@@ -8,8 +8,10 @@ import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
 import io.jenkins.plugins.greyrelease.jenkins.config.JobDefaults;
 import io.jenkins.plugins.greyrelease.jenkins.release.CommandRight;
+import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.jenkins.release.RunCallbacks;
 import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
+import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
@@ -100,7 +102,13 @@ final class ErrandExecution extends StepExecution {
         if (stopped != null) {
             begins.stop(Interrupted.words(stopped));
         }
-        begins.start().thenAccept(end -> block.whenIdle(() -> finish(end)));
+        ReleaseManager manager = ReleaseManager.get();
+        begins.start().thenAccept(end -> {
+            // The shutdown itself may have caused a failure. The task runs again after the restart.
+            if (end.status() == StepOutcome.Status.SUCCESS || !manager.isShuttingDown()) {
+                block.whenIdle(() -> finish(end));
+            }
+        });
     }
 
     private void finish(StepOutcome outcome) {
@@ -165,6 +173,11 @@ final class ErrandExecution extends StepExecution {
         @Override
         public void moves(List<MoveProgress> moves) {
             surroundings().show(moves);
+        }
+
+        @Override
+        public Optional<BuildMark> buildMark() {
+            return surroundings().buildMark();
         }
 
         @Override

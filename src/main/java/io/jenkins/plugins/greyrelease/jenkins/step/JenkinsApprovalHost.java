@@ -109,13 +109,19 @@ final class JenkinsApprovalHost implements ApprovalHost {
             return shown;
         }
         Optional<Release> release = release();
-        List<String> lines = new ArrayList<>(ApprovalSummary.of(release, ballot, Changelogs.sinceSuccess(run)));
+        List<String> lines =
+                new ArrayList<>(ApprovalSummary.of(release, ballot, warning(), Changelogs.sinceSuccess(run)));
         lines.addAll(FoldersAbove.approvers(run.getParent()));
         String page = StepTasks.ref(run).url();
         if (release.isPresent() && !page.isEmpty()) {
             lines.add("the whole release: " + page + "grey-release/");
         }
         return lines;
+    }
+
+    @Override
+    public Optional<String> warning() {
+        return surroundings.buildMark().map(mark -> mark.warning(release()));
     }
 
     /** Shows the question while the rest of it is being found out. */

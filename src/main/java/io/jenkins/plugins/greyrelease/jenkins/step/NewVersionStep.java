@@ -95,6 +95,15 @@ public abstract class NewVersionStep extends ReleaseStep {
         set("onFailure", onFailure);
     }
 
+    public Object getFailOnUnstable() {
+        return given("failOnUnstable");
+    }
+
+    @DataBoundSetter
+    public void setFailOnUnstable(Object failOnUnstable) {
+        set("failOnUnstable", failOnUnstable);
+    }
+
     public Object getOnAbort() {
         return given("onAbort");
     }

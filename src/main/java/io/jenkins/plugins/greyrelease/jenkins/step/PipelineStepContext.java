@@ -17,6 +17,7 @@ import io.jenkins.plugins.greyrelease.jenkins.failover.FailoversAction;
 import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceFiles;
 import io.jenkins.plugins.greyrelease.jenkins.release.WorkspaceLayers;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
+import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.runtime.Printable;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
@@ -127,6 +128,15 @@ record PipelineStepContext(StepContext context, String step) {
             return ReleaseBlocks.around(context);
         } catch (IOException | InterruptedException e) {
             throw new RefusedException(step + " cannot determine the release that it runs in: " + e.getMessage());
+        }
+    }
+
+    /** The worst result that the check around the step has given the build so far. */
+    Optional<BuildMark> buildMark() {
+        try {
+            return ReleaseBlocks.markAround(context);
+        } catch (IOException | InterruptedException e) {
+            throw new RefusedException(step + " cannot determine the result of the steps before it: " + e.getMessage());
         }
     }
 

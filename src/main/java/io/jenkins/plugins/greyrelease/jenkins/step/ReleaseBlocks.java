@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.model.Run;
+import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -38,6 +39,13 @@ final class ReleaseBlocks {
     /** The batch of the innermost release around the step that has this context. */
     static Optional<EnclosingBatch> around(StepContext step) throws IOException, InterruptedException {
         return around(step.get(Run.class), step.get(FlowNode.class).getAllEnclosingIds());
+    }
+
+    /** The worst result that the check around the step that has this context has given the build so far. */
+    static Optional<BuildMark> markAround(StepContext step) throws IOException, InterruptedException {
+        Optional<StepBlock> block =
+                innermost(step.get(Run.class), step.get(FlowNode.class).getAllEnclosingIds());
+        return block.isPresent() ? block.get().mark(step) : Optional.empty();
     }
 
     /** @param enclosing ids of flow nodes, innermost first */

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jenkinsci.plugins.workflow.graph.FlowNode;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
 import org.jenkinsci.plugins.workflow.steps.StepExecution;
 
@@ -73,6 +74,7 @@ final class ReleaseExecution extends StepExecution {
     }
 
     private void attend() throws IOException, InterruptedException {
+        block.watchResults(getContext().get(FlowNode.class).getId());
         ReleaseBlocks.add(getContext(), block);
         StepSpec spec = StepCatalog.named(step).orElseThrow();
         ManagedRelease begun =

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.model.Result;
+import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
@@ -9,7 +10,10 @@ import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jenkinsci.plugins.workflow.steps.BodyExecution;
 import org.jenkinsci.plugins.workflow.steps.BodyExecutionCallback;
 import org.jenkinsci.plugins.workflow.steps.FlowInterruptedException;
@@ -24,17 +28,38 @@ import org.jenkinsci.plugins.workflow.steps.StepContext;
 final class StepBlock implements Serializable {
     private static final long serialVersionUID = 1L;
 
+    private static final Logger LOGGER = Logger.getLogger(StepBlock.class.getName());
+
+    /** Variables that can change while a batch is checked, for example if the app is scaled. */
+    private static final Set<String> DESCRIPTIVE =
+            Set.of("GREY_BATCHES", "GREY_SELECTOR", "GREY_STABLE_SELECTOR", "GREY_PREVIEW");
+
     /** The variables of the run that is under way; null: none is. */
     private LinkedHashMap<String, String> environment;
 
     private BodyExecution body;
     /** Whether the result of the run under way is no longer needed. */
     private boolean unwanted;
-    /** The variables of a run that ended after a restart, before the release was back to receive the result. */
+    /**
+     * The variables of the last run, if its result has to outlive this process: it has passed, or nobody has received
+     * it. The release may not have stored a passed check in a cluster yet.
+     */
     private LinkedHashMap<String, String> unheard;
 
     /** The exception of the last run; null: it passed. */
     private Throwable failure;
+
+    /** The result that the last run has given the build; null: none. */
+    private BuildMark mark;
+
+    /** The id of the release step's node; null if the block is not a check. */
+    private volatile String releaseNode;
+
+    /** The name of the build's result when the run started; null: unknown. */
+    private volatile String resultBefore;
+
+    /** Whether this process has received the result of the last run. */
+    private transient boolean isHeard;
 
     private transient CompletableFuture<Verdict> asked;
     private transient Runnable next;
@@ -57,9 +82,8 @@ final class StepBlock implements Serializable {
                 cancelled(verdict);
             }
         });
-        if (environment == null && isSame(batch, unheard)) {
-            unheard = null;
-            verdict.complete(verdictOf(failure));
+        if (environment == null && !isHeard && isSame(batch, unheard)) {
+            deliver(verdict);
         } else if (environment == null) {
             begin(starter, batch, label, verdict);
         } else if (asked == null && !unwanted && isSame(batch, environment)) {
@@ -77,6 +101,7 @@ final class StepBlock implements Serializable {
     private static boolean isSame(Map<String, String> batch, Map<String, String> stored) {
         return stored != null
                 && batch.entrySet().stream()
+                        .filter(each -> !DESCRIPTIVE.contains(each.getKey()))
                         .allMatch(each -> each.getValue().equals(stored.getOrDefault(each.getKey(), each.getValue())));
     }
 
@@ -93,6 +118,19 @@ final class StepBlock implements Serializable {
     /** The batch that the block is running for; empty if it is not running. */
     synchronized Optional<EnclosingBatch> batch() {
         return Optional.ofNullable(environment).flatMap(EnclosingBatch::of);
+    }
+
+    /** Makes the block a check, whose effect on the build's result is reported. */
+    void watchResults(String node) {
+        releaseNode = node;
+    }
+
+    /** The worst result that the current run has given the build, up to the node of this context. */
+    Optional<BuildMark> mark(StepContext upTo) throws IOException, InterruptedException {
+        String before = resultBefore;
+        return releaseNode == null
+                ? Optional.empty()
+                : FlowMarks.worst(upTo, releaseNode, before == null ? null : Result.fromString(before));
     }
 
     /** The exception of the last run; empty if it passed. */
@@ -134,7 +172,7 @@ final class StepBlock implements Serializable {
         }
     }
 
-    private synchronized void ended(Throwable thrown) {
+    private synchronized void ended(Throwable thrown, BuildMark marked) {
         LinkedHashMap<String, String> batch = environment;
         CompletableFuture<Verdict> listener = asked;
         Runnable then = next;
@@ -146,15 +184,23 @@ final class StepBlock implements Serializable {
         unwanted = false;
         if (wanted) {
             failure = thrown;
-            if (listener == null) {
-                unheard = batch;
-            } else {
-                listener.complete(verdictOf(thrown));
+            mark = marked;
+            unheard = batch;
+            isHeard = false;
+            if (listener != null) {
+                deliver(listener);
             }
         }
         if (then != null) {
             then.run();
         }
+    }
+
+    private void deliver(CompletableFuture<Verdict> listener) {
+        isHeard = true;
+        // A check that may have failed runs again when a user resumes the release, also after a restart.
+        unheard = failure == null && mark == null ? unheard : null;
+        listener.complete(failure == null && mark != null ? new Verdict.Marked(mark) : verdictOf(failure));
     }
 
     /** The verdict: an interruption is an abort, any other exception a failed check. */
@@ -178,13 +224,29 @@ final class StepBlock implements Serializable {
         }
 
         @Override
+        public void onStart(StepContext context) {
+            try {
+                block.resultBefore = block.releaseNode == null
+                        ? null
+                        : FlowMarks.result(context).toString();
+            } catch (IOException | InterruptedException e) {
+                LOGGER.log(Level.WARNING, "Could not read the result of the build before a check", e);
+                block.resultBefore = null;
+            }
+        }
+
+        @Override
         public void onSuccess(StepContext context, Object result) {
-            block.ended(null);
+            try {
+                block.ended(null, block.mark(context).orElse(null));
+            } catch (IOException | InterruptedException e) {
+                block.ended(new IOException("Could not read the results of the steps in the check", e), null);
+            }
         }
 
         @Override
         public void onFailure(StepContext context, Throwable thrown) {
-            block.ended(thrown);
+            block.ended(thrown, null);
         }
     }
 }

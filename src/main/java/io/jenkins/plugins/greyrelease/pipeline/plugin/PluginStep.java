@@ -46,7 +46,7 @@ public abstract class PluginStep implements StepHandler {
             case SUCCESS -> context.succeed(outcome.returned());
             case UNSTABLE -> {
                 context.log(outcome.message());
-                context.build().worsen(BuildResult.UNSTABLE);
+                context.worsen(BuildResult.UNSTABLE);
                 if (outcome.unreachable()) {
                     context.build().missCluster();
                 }

@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepScope;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
 import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
+import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
@@ -86,6 +87,11 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     @Override
     public final Optional<EnclosingBatch> batch() {
         return context.scope().batch();
+    }
+
+    @Override
+    public final Optional<BuildMark> buildMark() {
+        return context.scope().marks().worst();
     }
 
     @Override
@@ -190,7 +196,12 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
 
     @Override
     public List<String> briefing() {
-        return ApprovalSummary.of(release(ballot().release()), ballot(), List.of());
+        return ApprovalSummary.of(release(ballot().release()), ballot(), warning(), List.of());
+    }
+
+    @Override
+    public Optional<String> warning() {
+        return buildMark().map(mark -> mark.warning(surrounding()));
     }
 
     @Override
@@ -269,7 +280,8 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
         BodyRun run = context.run(body, inside, label, end -> {
             if (!verdict.isCancelled()) {
                 ran(environment, end);
-                verdict.complete(verdict(end));
+                verdict.complete(verdict(
+                        end, inside == scope ? Optional.empty() : inside.marks().worst()));
             }
         });
         verdict.whenComplete((answer, failure) -> {
@@ -281,7 +293,10 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
         });
     }
 
-    private Verdict verdict(BodyResult end) {
+    private Verdict verdict(BodyResult end, Optional<BuildMark> mark) {
+        if (end.failure().isEmpty() && mark.isPresent()) {
+            return new Verdict.Marked(mark.get());
+        }
         if (end.failure().isEmpty()) {
             return end.tally().proves()
                     ? new Verdict.Passed()

@@ -52,6 +52,9 @@ public interface StepContext {
     /** Ends the call with an exception that the Jenkinsfile can catch. Ignored after the end. */
     void fail(Throwable cause);
 
+    /** Makes the build's result at least this bad, because of this step. */
+    void worsen(BuildResult result);
+
     /** Shows the step as skipped or unstable although it did not fail. */
     void mark(StepStatus status, String message);
 

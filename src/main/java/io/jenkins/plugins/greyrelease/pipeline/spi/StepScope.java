@@ -20,16 +20,19 @@ import java.util.function.Predicate;
  * @param directory relative to the workspace, empty at its root
  * @param node the agent's name, if any
  * @param batch of the innermost release whose block this is
+ * @param marks receives the results that steps give the build
  */
 public record StepScope(
         Map<String, String> agentVariables,
         List<Change> changes,
         String directory,
         Optional<String> node,
-        Optional<EnclosingBatch> batch) {
+        Optional<EnclosingBatch> batch,
+        BuildMarks marks) {
 
     /** The top of a Jenkinsfile: no agent. */
-    public static final StepScope TOP = new StepScope(Map.of(), List.of(), "", Optional.empty(), Optional.empty());
+    public static final StepScope TOP =
+            new StepScope(Map.of(), List.of(), "", Optional.empty(), Optional.empty(), BuildMarks.TOP);
 
     /**
      * A change of one variable.
@@ -64,7 +67,7 @@ public record StepScope(
         ordered.putAll(variables);
         ordered.forEach((name, value) ->
                 more.add(new Change(name, Optional.of(value).filter(text -> !text.isEmpty() || keep.test(text)))));
-        return new StepScope(agentVariables, List.copyOf(more), directory, node, batch);
+        return new StepScope(agentVariables, List.copyOf(more), directory, node, batch, marks);
     }
 
     /** The names of the variables that a block around this one has removed; the set ignores case. */
@@ -82,17 +85,22 @@ public record StepScope(
 
     /** In another directory, relative to the workspace. */
     public StepScope in(String newDirectory) {
-        return new StepScope(agentVariables, changes, newDirectory, node, batch);
+        return new StepScope(agentVariables, changes, newDirectory, node, batch, marks);
     }
 
     /** On an agent that has these variables. */
     public StepScope on(String newNode, Map<String, String> variables) {
-        return new StepScope(Map.copyOf(variables), changes, "", Optional.of(newNode), batch);
+        return new StepScope(Map.copyOf(variables), changes, "", Optional.of(newNode), batch, marks);
     }
 
     /** In the block of a release, for this batch. */
     public StepScope checking(EnclosingBatch newBatch) {
-        return new StepScope(agentVariables, changes, directory, node, Optional.of(newBatch));
+        return new StepScope(agentVariables, changes, directory, node, Optional.of(newBatch), marks.inCheck());
+    }
+
+    /** In a branch of {@code parallel}. */
+    public StepScope inBranch() {
+        return new StepScope(agentVariables, changes, directory, node, batch, marks.inBranch());
     }
 
     /**

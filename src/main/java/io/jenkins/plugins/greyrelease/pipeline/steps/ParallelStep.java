@@ -57,8 +57,8 @@ final class ParallelStep implements StepHandler {
                 context.succeed(values);
             }
             branches.keySet().forEach(name -> values.put(name, null));
-            branches.forEach((name, body) ->
-                    running.put(name, context.run(body, context.scope(), name, result -> ended(name, result))));
+            branches.forEach((name, body) -> running.put(
+                    name, context.run(body, context.scope().inBranch(), name, result -> ended(name, result))));
         }
 
         private void ended(String name, BodyResult result) {

@@ -41,7 +41,7 @@ final class ResultSteps {
     private static Object unstable(StepContext context, CallArguments args) {
         String message = args.text("message", "");
         context.log("WARNING: " + message);
-        context.build().worsen(BuildResult.UNSTABLE);
+        context.worsen(BuildResult.UNSTABLE);
         context.mark(StepStatus.UNSTABLE, message);
         return null;
     }
@@ -75,7 +75,7 @@ final class ResultSteps {
         BuildResult buildResult = aborted ? ((Interruption) failure).getResult() : build;
         BuildResult stageResult = aborted ? buildResult : stage;
         if (buildResult != BuildResult.SUCCESS) {
-            context.build().worsen(buildResult);
+            context.worsen(buildResult);
         }
         if (stageResult != BuildResult.SUCCESS) {
             context.mark(status(stageResult), args.text("message").orElse(String.valueOf(failure.getMessage())));

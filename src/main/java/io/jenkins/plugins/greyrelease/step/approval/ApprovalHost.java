@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.approval.ApproverDirectory;
 import io.jenkins.plugins.greyrelease.approval.VoteSubject;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
@@ -36,6 +37,11 @@ public interface ApprovalHost {
     /** The summary for voters, in lines of plain text. */
     default List<String> briefing() {
         return List.of();
+    }
+
+    /** A warning if a step before the approval, in the same check, has made the build's result worse. */
+    default Optional<String> warning() {
+        return Optional.empty();
     }
 
     /** Shows a question in place of the previous one: only one is open at a time. */

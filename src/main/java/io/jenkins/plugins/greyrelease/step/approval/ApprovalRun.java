@@ -59,6 +59,7 @@ public final class ApprovalRun {
             host.log(ApprovalText.begins(now, args));
             // the clusters know then whom the release waits for
             host.kept(now, List.of());
+            host.warning().ifPresent(new Elsewhere()::note);
         }
         now.deadline().ifPresent(this::look);
         args.reminders().ifPresent(this::remindAfter);

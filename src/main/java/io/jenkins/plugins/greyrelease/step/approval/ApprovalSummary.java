@@ -41,10 +41,13 @@ public final class ApprovalSummary {
      * The lines.
      *
      * @param release with the batch to approve; empty: there is none, or it is not under way in this process
+     * @param warning see {@link ApprovalHost#warning}
      * @param commits the newest first
      */
-    public static List<String> of(Optional<Release> release, VoteSubject ballot, List<Commit> commits) {
+    public static List<String> of(
+            Optional<Release> release, VoteSubject ballot, Optional<String> warning, List<Commit> commits) {
         List<String> lines = new ArrayList<>();
+        warning.ifPresent(lines::add);
         release.ifPresent(under -> {
             lines.addAll(standings(under.picture().clusters(), ballot));
             lines.addAll(course(under.soFar(), ballot));

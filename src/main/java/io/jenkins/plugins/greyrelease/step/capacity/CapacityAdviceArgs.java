@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.step.capacity;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
+import io.jenkins.plugins.greyrelease.step.CheckParameters;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
 import io.jenkins.plugins.greyrelease.step.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.ProposedRelease;
@@ -74,6 +75,7 @@ public record CapacityAdviceArgs(
         Optional<String> source = reader.text("source");
         String label = reader.text("clusterLabel", "cluster", LABEL, "must be the name of a label in Prometheus");
         ZoneId zone = zone(reader);
+        reader.flag(CheckParameters.FAIL_ON_UNSTABLE.name());
         reader.end();
         // what it should request is asked when the release begins
         Optional<Map<String, Object>> release = app.map(name -> ProposedRelease.of(

@@ -83,6 +83,8 @@ public final class StepForms {
             fix=Create missing budgets
             force=Evict pods without a controller
             from=Clusters to leave
+            allowDecrease=Allow a lower share in the last batch
+            failOnUnstable=Fail the check if it marks the build as unstable
             gitops=Apps of Argo CD, Flux or Helm
             gracePeriod=Grace period
             hold=Keep the old pods for

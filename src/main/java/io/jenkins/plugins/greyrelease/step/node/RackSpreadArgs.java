@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.manifest.SpreadPatch;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
+import io.jenkins.plugins.greyrelease.step.CheckParameters;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
 import io.jenkins.plugins.greyrelease.step.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.ProposedRelease;
@@ -57,6 +58,7 @@ public record RackSpreadArgs(
                     "must be a Deployment, such as 'cart' or 'shop/cart'"
                             + (namespace.isEmpty() ? "" : ", of namespace " + namespace));
         }
+        reader.flag(CheckParameters.FAIL_ON_UNSTABLE.name());
         reader.end();
         Optional<Map<String, Object>> release =
                 app.map(each -> ProposedRelease.of(reader, each, SpreadPatch.over(label)));

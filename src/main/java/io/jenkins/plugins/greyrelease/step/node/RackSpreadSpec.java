@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.step.node;
 
 import static io.jenkins.plugins.greyrelease.step.StepSpec.Parameter.optional;
 
+import io.jenkins.plugins.greyrelease.step.CheckParameters;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import java.util.List;
@@ -32,7 +33,8 @@ public final class RackSpreadSpec {
                             Type.TEXT,
                             "nothing is changed",
                             "The Deployment that gets the constraint, such as 'cart' or 'shop/cart'."),
-                    optional(BATCHES, Type.BATCHES, "1, rest", "The batches of the release that 'apply' begins.")),
+                    optional(BATCHES, Type.BATCHES, "1, rest", "The batches of the release that 'apply' begins."),
+                    CheckParameters.FAIL_ON_UNSTABLE),
             true,
             false);
 

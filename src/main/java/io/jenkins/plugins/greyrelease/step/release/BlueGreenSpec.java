@@ -29,6 +29,7 @@ public final class BlueGreenSpec {
             "minReadySeconds",
             "progressDeadline",
             "onFailure",
+            "failOnUnstable",
             "onAbort",
             "maxFailedClusters",
             "gitops",

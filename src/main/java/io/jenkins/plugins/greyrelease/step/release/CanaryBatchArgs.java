@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param limits how many pods may be extra or missing
  * @param timing how long the release waits
  * @param failures what a failure or an abort leads to
+ * @param failOnUnstable whether a check that makes the build's result worse fails
  * @param traffic which requests go to the new version
  * @param gitopsHandled whether the pipeline writes the new version back itself
  * @param supersede whether another release that is under way is rolled back first
@@ -51,6 +52,7 @@ public record CanaryBatchArgs(
         PodLimits limits,
         Timing timing,
         FailurePolicy failures,
+        boolean failOnUnstable,
         TrafficPolicy traffic,
         boolean gitopsHandled,
         boolean supersede,
@@ -118,6 +120,7 @@ public record CanaryBatchArgs(
                 limits(reader),
                 timing,
                 failures(reader),
+                reader.flag("failOnUnstable"),
                 traffic,
                 reader.choice("gitops", Gitops.REFUSE, List.of(Gitops.values())) == Gitops.HANDLED,
                 reader.flag("supersede"),

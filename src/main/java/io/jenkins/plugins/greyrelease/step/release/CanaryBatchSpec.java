@@ -4,6 +4,7 @@ import static io.jenkins.plugins.greyrelease.step.StepSpec.Parameter.choice;
 import static io.jenkins.plugins.greyrelease.step.StepSpec.Parameter.optional;
 import static io.jenkins.plugins.greyrelease.step.StepSpec.Parameter.required;
 
+import io.jenkins.plugins.greyrelease.step.CheckParameters;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import java.util.List;
@@ -74,6 +75,7 @@ public final class CanaryBatchSpec {
                             List.of("rollback", "pause", "continue"),
                             "What a failed check or failing pods lead to: rollback (everything this release touched),"
                                     + " pause (a person decides), continue (with the next cluster)."),
+                    CheckParameters.FAIL_ON_UNSTABLE,
                     choice("onAbort", List.of("rollback", "pause"), "What an abort leads to: rollback or pause."),
                     optional("maxFailedClusters", Type.INTEGER, "0", "How many clusters 'continue' may leave behind."),
                     optional(

@@ -57,6 +57,11 @@ public sealed interface ReleaseRequest {
     /** Whether another release of the app that is under way is rolled back first. */
     boolean supersede();
 
+    /** Whether a check that makes the build's result worse fails. */
+    default boolean failOnUnstable() {
+        return false;
+    }
+
     /** What to do about another release of the app that is under way. */
     default IfBusy ifBusy() {
         return supersede() ? IfBusy.SUPERSEDE : IfBusy.REFUSE;
@@ -78,7 +83,8 @@ public sealed interface ReleaseRequest {
      */
     default CompletableFuture<ReleaseRun> run(StepEnvironment host, boolean hasBlock) {
         return spec(host).thenCombine(planned(host), (spec, saved) -> new ReleaseRun(host, spec, hasBlock, ifBusy())
-                .asPlanned(saved));
+                .asPlanned(saved)
+                .failingOnUnstable(failOnUnstable()));
     }
 
     /** The plan that the release has to be the one of, if a file was named. */
@@ -112,6 +118,11 @@ public sealed interface ReleaseRequest {
         @Override
         public boolean supersede() {
             return args.supersede();
+        }
+
+        @Override
+        public boolean failOnUnstable() {
+            return args.failOnUnstable();
         }
 
         @Override

@@ -95,6 +95,26 @@ class StepBlockTest {
     }
 
     @Test
+    void aCheckThatHasPassedIsNotRepeatedAfterARestartButOneThatHasFailedIs() {
+        block.run(bodies, FIRST, "one");
+        bodies.running().onSuccess(null, null);
+        assertThat(FakeBodies.copy(block).run(bodies, FIRST, "again")).isCompletedWithValue(new Verdict.Passed());
+
+        block.run(bodies, SECOND, "two");
+        bodies.running().onFailure(null, new IllegalStateException("bad"));
+        assertThat(FakeBodies.copy(block).run(bodies, SECOND, "resumed")).isNotDone();
+        assertThat(bodies.labels).containsExactly("one", "two", "resumed");
+    }
+
+    @Test
+    void aRunIsJoinedIfTheAppWasScaledDuringTheRestart() {
+        block.run(bodies, Map.of("GREY_BATCH", "1", "GREY_BATCHES", "2"), "one");
+        FakeBodies.copy(block).run(bodies, Map.of("GREY_BATCH", "1", "GREY_BATCHES", "3"), "again");
+        assertThat(bodies.cancelled()).isZero();
+        assertThat(bodies.labels).containsExactly("one");
+    }
+
+    @Test
     void theStepEndsOnlyWhenNoRunIsUnderWay() {
         AtomicBoolean idle = new AtomicBoolean();
         block.run(bodies, FIRST, "one");

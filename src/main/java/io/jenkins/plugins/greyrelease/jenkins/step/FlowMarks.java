@@ -1,0 +1,118 @@
+package io.jenkins.plugins.greyrelease.jenkins.step;
+
+import hudson.model.Result;
+import hudson.model.Run;
+import io.jenkins.plugins.greyrelease.release.BuildMark;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jenkinsci.plugins.workflow.actions.ArgumentsAction;
+import org.jenkinsci.plugins.workflow.actions.BodyInvocationAction;
+import org.jenkinsci.plugins.workflow.actions.ThreadNameAction;
+import org.jenkinsci.plugins.workflow.actions.WarningAction;
+import org.jenkinsci.plugins.workflow.graph.BlockEndNode;
+import org.jenkinsci.plugins.workflow.graph.BlockStartNode;
+import org.jenkinsci.plugins.workflow.graph.FlowNode;
+import org.jenkinsci.plugins.workflow.steps.StepContext;
+
+/**
+ * Finds the result that one run of a release's block has given the build. The build's own result is not enough: another
+ * branch of {@code parallel} may have set it, or it may have been that bad before. So this reads the block's flow
+ * nodes.
+ */
+final class FlowMarks {
+    private static final String CATCH_ERROR = "catchError";
+    private static final String BUILD_RESULT = "buildResult";
+
+    private FlowMarks() {}
+
+    private record Found(Result result, String source) {}
+
+    /** The build's result so far. */
+    static Result result(StepContext context) throws IOException, InterruptedException {
+        return Objects.requireNonNullElse(context.get(Run.class).getResult(), Result.SUCCESS);
+    }
+
+    /**
+     * The worst result between the start of the block and a node in it.
+     *
+     * @param upTo the context of a step in the block, or of the block's end
+     * @param release the id of the release step's node
+     * @param before the build's result when the block started; null: unknown, because an older version started it
+     */
+    static Optional<BuildMark> worst(StepContext upTo, String release, Result before)
+            throws IOException, InterruptedException {
+        Result now = result(upTo);
+        FlowNode last = upTo.get(FlowNode.class);
+        Found worst = new Found(Result.SUCCESS, "");
+        for (FlowNode node : sinceStartOfBlock(last, release)) {
+            // A step can also mark only its stage. Then the build's result is better than the node's.
+            Found found = mark(node);
+            if (found.result().isWorseThan(worst.result()) && !found.result().isWorseThan(now)) {
+                worst = found;
+            }
+        }
+        if (before != null
+                && now.isWorseThan(before)
+                && now.isWorseThan(worst.result())
+                && !inParallel(last, release)) {
+            worst = new Found(now, BuildMark.SCRIPT);
+        }
+        return worst.result() == Result.SUCCESS
+                ? Optional.empty()
+                : Optional.of(new BuildMark(worst.result().toString(), worst.source()));
+    }
+
+    private static List<FlowNode> sinceStartOfBlock(FlowNode last, String release) {
+        List<FlowNode> nodes = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
+        Deque<FlowNode> open = new ArrayDeque<>(List.of(last));
+        while (!open.isEmpty()) {
+            FlowNode node = open.pop();
+            boolean startsBlock = node instanceof BlockStartNode && release.equals(node.getEnclosingId());
+            if (!startsBlock && seen.add(node.getId())) {
+                nodes.add(node);
+                open.addAll(node.getParents());
+            }
+        }
+        return nodes;
+    }
+
+    private static Found mark(FlowNode node) {
+        WarningAction warning = node.getAction(WarningAction.class);
+        String name = node.getDisplayFunctionName();
+        // On catchError, a warning is the result of the stage, and there is none by default.
+        if (warning != null && !name.equals(CATCH_ERROR)) {
+            return new Found(warning.getResult(), name);
+        }
+        if (node instanceof BlockEndNode<?> end
+                && node.getError() != null
+                && end.getAction(BodyInvocationAction.class) != null) {
+            for (FlowNode step : end.getStartNode().getParents()) {
+                if (step.getDisplayFunctionName().equals(CATCH_ERROR)) {
+                    return new Found(buildResult(ArgumentsAction.getArguments(step)), CATCH_ERROR);
+                }
+            }
+        }
+        return new Found(Result.SUCCESS, "");
+    }
+
+    /** As {@code CatchErrorStep} reads its parameter: null is SUCCESS, and an unknown name is FAILURE. */
+    private static Result buildResult(Map<String, Object> arguments) {
+        Object given = arguments.getOrDefault(BUILD_RESULT, Result.FAILURE);
+        return given == null ? Result.SUCCESS : Result.fromString(given.toString());
+    }
+
+    private static boolean inParallel(FlowNode node, String release) {
+        return node.getEnclosingBlocks().stream()
+                .dropWhile(block -> !block.getId().equals(release))
+                .anyMatch(block -> block.getAction(ThreadNameAction.class) != null);
+    }
+}
