@@ -26,6 +26,12 @@ public final class Problems {
         misplaced.add(found.get(found.size() - 1));
     }
 
+    /** The same, as a whole sentence. */
+    public void misplaced(String problem) {
+        add(problem);
+        misplaced.add(problem);
+    }
+
     /** Notes anything else that is wrong, in a whole sentence. */
     public void add(String problem) {
         found.add(problem);

@@ -83,6 +83,11 @@ public final class ArgumentReader {
         problems.misplaced(name, given.get(name), allowed);
     }
 
+    /** The same, as a whole sentence. */
+    public void misplaced(String sentence) {
+        problems.misplaced(sentence);
+    }
+
     /** Adds a problem with a combination of arguments. */
     public void problem(String sentence) {
         problems.add(sentence);

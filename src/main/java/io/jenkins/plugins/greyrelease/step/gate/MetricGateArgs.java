@@ -60,7 +60,8 @@ public record MetricGateArgs(
         Optional<Duration> slower = reader.duration("slowerThan");
         Optional<Own> own = reader.has("requests") || reader.has("bad") ? Optional.of(own(reader)) : Optional.empty();
         if (own.isEmpty() && slower.isPresent() != (metric == Metric.LATENCY)) {
-            reader.bad("slowerThan", "goes with metric 'latency', which needs it: a bound of the histogram's buckets");
+            reader.misplaced(
+                    "slowerThan", "goes with metric 'latency', which needs it: a bound of the histogram's buckets");
         }
         SeriesLabels labels = new SeriesLabels(
                 label(reader, "clusterLabel"),
@@ -73,7 +74,8 @@ public record MetricGateArgs(
         boolean byService = requests.isByService();
         for (String name : byService ? List.of("namespaceLabel", "podLabel") : List.of("serviceLabel")) {
             if (reader.has(name)) {
-                reader.bad(name, "has no effect on metrics by " + (byService ? "Service" : "pod") + ". Remove it");
+                reader.misplaced(
+                        name, "has no effect on metrics by " + (byService ? "Service" : "pod") + ". Remove it");
             }
         }
         if (labels.status().isPresent() && (own.isPresent() || slower.isPresent())) {
@@ -88,11 +90,13 @@ public record MetricGateArgs(
                 && !own.requests().contains(CountedRequests.PODS);
         String placeholder = byService ? CountedRequests.SERVICES : CountedRequests.PODS;
         for (String name : List.of("requests", "bad")) {
-            if (!reader.text(name).orElse("").contains(placeholder)) {
-                reader.bad(
-                        name,
-                        "must be a counter with " + placeholder + " among its matchers, such as my_total{" + placeholder
-                                + "}. Specify 'requests' and 'bad' together");
+            String counter = reader.text(name).orElse("");
+            String allowed = "must be a counter with " + placeholder + " among its matchers, such as my_total{"
+                    + placeholder + "}. Specify 'requests' and 'bad' together";
+            if (!byService && counter.contains(CountedRequests.SERVICES) && !counter.contains(placeholder)) {
+                reader.misplaced(name, allowed);
+            } else if (!counter.contains(placeholder)) {
+                reader.bad(name, allowed);
             }
         }
         return own;

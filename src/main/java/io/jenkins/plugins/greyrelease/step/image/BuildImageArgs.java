@@ -52,7 +52,7 @@ public record BuildImageArgs(AppImageBuild.Request request, Optional<String> reg
                 images.origin());
         if (request.content().configInto().isPresent()
                 && request.content().config().isEmpty()) {
-            reader.problem("configInto: says where 'config' goes, and 'config' is not given");
+            reader.misplaced("configInto: says where 'config' goes, and 'config' is not given");
         }
         Optional<String> registry = images.registry();
         refuseBases(reader, request, registry);
