@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.pipeline;
 
 import groovy.lang.Closure;
+import groovy.lang.GString;
 import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValue;
 import io.jenkins.plugins.greyrelease.pipeline.spi.CallMistake;
 import io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec;
@@ -50,6 +51,26 @@ record Arguments(Map<String, Object> named, StepBody body, List<String> unknown)
             throw new CallMistake.BadArguments(spec.name() + ": " + String.join("; ", problems));
         }
         return new Arguments(checked, body, unknown);
+    }
+
+    /**
+     * Rejects what Jenkins cannot pass to this plugin's steps: it casts the keys of maps to strings, except in lists.
+     *
+     * @throws CallMistake.BadArguments for the first key that is not text
+     */
+    static void requireTextKeys(CallSpec spec, Object[] given) {
+        for (Object argument : given) {
+            if (!(argument instanceof Map<?, ?> map)) {
+                continue;
+            }
+            for (Object key : map.keySet()) {
+                if (key != null && !(key instanceof String || key instanceof GString)) {
+                    throw new CallMistake.BadArguments(spec.name() + ": Jenkins accepts only text as the key of a map."
+                            + " Put the key " + key + " in quotes");
+                }
+            }
+            requireTextKeys(spec, map.values().toArray());
+        }
     }
 
     private static StepBody takeBody(CallSpec spec, List<Object> rest, List<String> problems) {

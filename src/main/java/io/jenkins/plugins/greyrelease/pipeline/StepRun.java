@@ -93,6 +93,9 @@ final class StepRun implements StepContext {
         try {
             Arguments arguments = Arguments.read(spec(), traced(call.arguments()), takesAny(), engine::body);
             label = label(arguments.named());
+            if (engine.steps().assumes() && StepCatalog.named(spec().name()).isPresent()) {
+                Arguments.requireTextKeys(spec(), call.arguments());
+            }
             return arguments;
         } catch (CallMistake.BadArguments e) {
             if (engine.steps().assumes()) {

@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverSpec;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A parameter of a step as a field of a form: of the step itself, of a build step, or of a job's defaults. */
 public final class FormField {
@@ -60,7 +61,7 @@ public final class FormField {
     /** Of several cases the first: the box is narrow, and the help has all of them. */
     String placeholder(Language language) {
         if (parameter.otherwise().isEmpty()) {
-            return parameter.type() == Type.BATCHES ? "1, 50%, rest" : "";
+            return parameter.type() == Type.BATCHES ? language.say("for example: {0}", "1, 50%, rest") : "";
         }
         String[] cases = FURTHER_CASE.split(inForm(spec, parameter.otherwise(), language), 2);
         return cases.length > 1 ? cases[0] + " …" : cases[0];
@@ -75,13 +76,42 @@ public final class FormField {
         return text;
     }
 
-    public boolean isBox() {
-        return parameter.type() == Type.BOOLEAN;
+    /**
+     * Whether the field is a check box. A check box cannot show "not given", so it only suits a default of false.
+     *
+     * @param value what the field has to show
+     */
+    public boolean isBox(String value) {
+        return parameter.type() == Type.BOOLEAN && parameter.otherwise().equals("false") && isOffered(value);
     }
 
-    /** The words to choose from; empty: something is typed. */
-    public List<String> getChoices() {
-        return parameter.choices();
+    /**
+     * The entries of a drop-down list, the default first; empty for a text box. A job's configuration may have a value
+     * that no entry has, such as a variable. A text box keeps that value when the form is saved.
+     *
+     * @param value what the field has to show
+     */
+    public List<String> choices(String value) {
+        return choices(value, Language.current());
+    }
+
+    List<String> choices(String value, Language language) {
+        if (!isOffered(value)) {
+            return List.of();
+        }
+        return parameter.type() == Type.BOOLEAN
+                ? Stream.of(placeholder(language), "true", "false").distinct().toList()
+                : parameter.choices();
+    }
+
+    /** Whether the value needs a text area: a text box would drop its line breaks. */
+    public boolean isMultiline(String value) {
+        return value != null && value.contains("\n");
+    }
+
+    private boolean isOffered(String value) {
+        List<String> offered = parameter.type() == Type.BOOLEAN ? List.of("true", "false") : parameter.choices();
+        return value == null || value.isEmpty() || offered.contains(value);
     }
 
     /** Whether there are names to pick. */

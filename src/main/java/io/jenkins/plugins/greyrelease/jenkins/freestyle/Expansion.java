@@ -20,6 +20,11 @@ final class Expansion {
         if (value instanceof List<?> list) {
             return list.stream().map(each -> expanded(each, expand)).toList();
         }
+        if (value instanceof Map<?, ?> map) {
+            Map<Object, Object> expanded = new LinkedHashMap<>();
+            map.forEach((key, each) -> expanded.put(key, expanded(each, expand)));
+            return expanded;
+        }
         return value instanceof CharSequence text ? expand.apply(text.toString()) : value;
     }
 }

@@ -1,25 +1,128 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import io.jenkins.plugins.greyrelease.step.StepSpec;
+import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import io.jenkins.plugins.greyrelease.step.catalog.StepArguments;
+import io.jenkins.plugins.greyrelease.step.pod.PodExecSpec;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Texts of a form as values of a Jenkinsfile, and back. */
 final class FormValues {
+    /** A command that is typed as a list with commas. The name of a program has no comma. */
+    private static final Pattern LISTED_COMMAND = Pattern.compile("[\\w./-]+\\s*,.*");
+
+    /** Quoted text, a single character or the spaces between two words. */
+    private static final Pattern WORD_PART = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S)|\\s+");
+
     private FormValues() {}
 
+    /**
+     * The arguments of a submitted form.
+     *
+     * @param fields the value of each field by its name; null if the form has no such field
+     */
+    static Map<String, Object> arguments(StepSpec spec, Function<String, Object> fields) {
+        Map<String, Object> arguments = new LinkedHashMap<>();
+        for (Parameter parameter : spec.parameters()) {
+            String text = Objects.toString(fields.apply(parameter.name()), "").strip();
+            if (!text.isEmpty() && !meansNotGiven(parameter, text)) {
+                arguments.put(parameter.name(), of(spec, parameter, text));
+            }
+        }
+        return arguments;
+    }
+
+    /**
+     * Whether the text is an unchecked box, or repeats a placeholder that describes the default in words. A default
+     * that is a value is kept: leaving out the namespace {@code default} would select the job's default instead.
+     */
+    private static boolean meansNotGiven(Parameter parameter, String text) {
+        return text.equals(parameter.otherwise())
+                && (text.contains(" ")
+                        || Set.of("false", "none", "all", "always").contains(text));
+    }
+
     /** {@code 1, 50%, rest} as {@code [1, '50%', 'rest']}; a text that does not fit its type stays as it is. */
-    static Object of(Type type, String text) {
-        return switch (type) {
+    private static Object of(StepSpec spec, Parameter parameter, String text) {
+        return switch (parameter.type()) {
             case INTEGER, AMOUNT -> number(text);
             case BOOLEAN -> text.equals("true") ? Boolean.TRUE : text.equals("false") ? Boolean.FALSE : text;
-            case BATCHES -> list(text, true);
-            case TEXTS -> list(text, false);
-            case TEXT, DURATION, ANY -> text;
+            case BATCHES -> Literals.read(text).orElseGet(() -> list(text, true));
+            case TEXTS -> Literals.read(text).orElseGet(() -> texts(spec, parameter, text));
+            case ANY -> Literals.read(text).orElse(text);
+            case TEXT, DURATION -> text;
         };
+    }
+
+    private static Object texts(StepSpec spec, Parameter parameter, String text) {
+        return switch (parameter.name()) {
+            case "command" -> command(spec, text);
+            case "nodes" -> nodes(text);
+            default -> list(text, false);
+        };
+    }
+
+    /**
+     * Keeps {@code pool=blue,zone=a} together as one selector: as two items it would drain the nodes that have either
+     * label. A repeated key starts another selector, because no node has two values for one key.
+     */
+    private static List<String> nodes(String text) {
+        List<String> items = new ArrayList<>();
+        Set<String> keys = new HashSet<>();
+        for (Object each : list(text, false)) {
+            String[] label = each.toString().split("=", 2);
+            if (label.length == 1 || keys.isEmpty() || keys.contains(label[0])) {
+                keys.clear();
+                items.add(each.toString());
+            } else {
+                items.set(items.size() - 1, items.get(items.size() - 1) + "," + each);
+            }
+            if (label.length == 2) {
+                keys.add(label[0]);
+            }
+        }
+        return items;
+    }
+
+    /** Commas in the arguments of a command do not separate them. */
+    private static Object command(StepSpec spec, String text) {
+        if (LISTED_COMMAND.matcher(text).matches()) {
+            return list(text, false);
+        }
+        // podExec passes text to the container's shell. An image needs the single words.
+        return spec.equals(PodExecSpec.POD_EXEC) ? text : words(text);
+    }
+
+    /** Splits at spaces outside quotes, and removes the quotes. */
+    private static List<String> words(String text) {
+        List<String> words = new ArrayList<>();
+        StringBuilder word = new StringBuilder();
+        Matcher part = WORD_PART.matcher(text + " ");
+        while (part.find()) {
+            Optional<String> characters = Stream.of(part.group(1), part.group(2), part.group(3))
+                    .filter(Objects::nonNull)
+                    .findFirst();
+            if (characters.isPresent()) {
+                word.append(characters.get());
+            } else {
+                words.add(word.toString());
+                word.setLength(0);
+            }
+        }
+        return words;
     }
 
     private static Object number(String text) {
@@ -36,22 +139,39 @@ final class FormValues {
         return values;
     }
 
-    /** A value as a form shows it. */
-    static String shown(Object value) {
-        if (value instanceof List<?> list) {
-            return list.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    /** An argument as a form shows it, so that saving the form unchanged keeps its meaning. */
+    static String shown(StepSpec spec, String name, Object value) {
+        if (value == null) {
+            return "";
         }
-        return value == null ? "" : value.toString();
+        Parameter parameter = parameter(spec, name).orElseThrow();
+        boolean isTexts = parameter.type() == Type.TEXTS;
+        if (isTexts
+                && value instanceof String text
+                && !of(spec, parameter, text).equals(text)) {
+            return shown(spec, name, List.of(text));
+        }
+        if (value instanceof List<?> list) {
+            String plain = list.stream().map(String::valueOf).collect(Collectors.joining(", "));
+            boolean reversible = !meansNotGiven(parameter, plain)
+                    && of(spec, parameter, plain).equals(list);
+            return reversible ? plain : Literals.write(list);
+        }
+        return value instanceof Map ? Literals.write(value) : value.toString();
+    }
+
+    private static Optional<Parameter> parameter(StepSpec spec, String name) {
+        return spec.parameters().stream()
+                .filter(parameter -> parameter.name().equals(name))
+                .findFirst();
     }
 
     /** The problems of one field. Ignores fields with variables, whose values are known only in the run. */
     static List<String> problems(StepSpec spec, String name, String text) {
-        return spec.parameters().stream()
-                .filter(parameter -> parameter.name().equals(name))
-                .findFirst()
+        return parameter(spec, name)
                 .map(parameter -> text == null || text.isBlank() || text.contains("$")
                         ? List.<String>of()
-                        : StepArguments.problems(spec, name, of(parameter.type(), text.strip())))
+                        : StepArguments.problems(spec, name, of(spec, parameter, text.strip())))
                 .orElse(List.of());
     }
 }

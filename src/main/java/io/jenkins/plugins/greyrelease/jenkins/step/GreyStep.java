@@ -72,8 +72,8 @@ public abstract class GreyStep extends Step {
      */
     static void needBlock(StepSpec spec, boolean hasBlock) throws AbortException {
         if (spec.needsBlock() && !hasBlock) {
-            throw new AbortException(spec.name()
-                    + " needs a block { … } and has none: put one behind its arguments. Nothing was changed");
+            throw new AbortException(spec.name() + " needs a block { … } and has none. Add one after its arguments;"
+                    + " it may be empty: " + spec.name() + "(…) { }. Nothing was changed");
         }
     }
 }

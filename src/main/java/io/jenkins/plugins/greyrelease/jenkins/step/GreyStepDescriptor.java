@@ -9,7 +9,6 @@ import hudson.util.FormValidation;
 import io.jenkins.plugins.greyrelease.jenkins.config.FormField;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
 import io.jenkins.plugins.greyrelease.step.catalog.StepForms;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
@@ -56,14 +55,8 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
      */
     @Override
     public final String getFunctionName() {
-        boolean hidden = spec.hasOptionalSole()
-                && StackWalker.getInstance()
-                        .walk(frames -> frames.skip(1).limit(1).anyMatch(GreyStepDescriptor::isDeclarativeValidator));
+        boolean hidden = spec.hasOptionalSole() && caller().getClassName().endsWith(".DescriptorLookupCache");
         return hidden ? getClass().getName() : spec.name();
-    }
-
-    private static boolean isDeclarativeValidator(StackWalker.StackFrame caller) {
-        return caller.getClassName().endsWith(".DescriptorLookupCache");
     }
 
     @Override
@@ -73,24 +66,28 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
     }
 
     /**
-     * Jenkins has no word for a block that may be left out. Its {@code DSL} asks this in {@code parseArgs} to learn
-     * whether a block may follow, and in {@code invokeStep}, only if none does, to learn whether one must. So each gets
-     * its own answer. If a later Jenkins asks in another way, a call without a block fails before it changes anything.
+     * Jenkins has no notion of an optional block. Its {@code DSL} calls this in {@code parseArgs} to learn whether a
+     * block may follow, and in {@code invokeStep}, only if none does, to learn whether one must. The second caller
+     * always gets false: a step that needs a block reports the missing one itself, without a stack trace. If a later
+     * Jenkins calls this differently, a call without a block fails before it changes anything.
      */
     @Override
     public final boolean takesImplicitBlockArgument() {
-        if (spec.takesBlock() == spec.needsBlock()) {
-            return spec.takesBlock();
+        if (!spec.takesBlock()) {
+            return false;
         }
-        // the first frame is this method, the second one asks
-        return StackWalker.getInstance()
-                .walk(frames -> frames.skip(1).limit(1).noneMatch(GreyStepDescriptor::asksWhetherOneMust));
+        StackWalker.StackFrame caller = caller();
+        // The snippet generator writes a block into every call if it gets true, even where the step rejects one.
+        return caller.getClassName().endsWith(".Snippetizer")
+                ? spec.needsBlock()
+                : !caller.getMethodName().equals("invokeStep");
     }
 
-    /** The snippet generator writes a block into every call if it hears yes, also where the step refuses one. */
-    private static boolean asksWhetherOneMust(StackWalker.StackFrame caller) {
-        return caller.getMethodName().equals("invokeStep")
-                || caller.getClassName().endsWith(".Snippetizer");
+    /** The caller of the method that calls this one. */
+    private static StackWalker.StackFrame caller() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.skip(2).findFirst())
+                .orElseThrow();
     }
 
     @Override
@@ -118,7 +115,7 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
 
     /** The text of an argument in the form; empty without a step. */
     public final String shown(GreyStep step, String name) {
-        return step == null ? "" : FormValues.shown(step.given(name));
+        return step == null ? "" : FormValues.shown(spec, name, step.given(name));
     }
 
     /** The help of the step or of a field. Other plugins read files, which are in English and name parameters. */
@@ -142,7 +139,8 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
     }
 
     @Override
-    public final Map<String, Object> customInstantiate(Map<String, Object> arguments) {
+    public final Map<String, Object> customInstantiate(Map<String, Object> given) {
+        Map<String, Object> arguments = named(given);
         List<String> unknown = arguments.keySet().stream()
                 .filter(name -> !name.equals(UNNAMED) && !spec.names().contains(name))
                 .toList();
@@ -156,18 +154,23 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
         return known;
     }
 
+    /**
+     * If a step has only one parameter and the call does not name exactly that one, Jenkins passes all named arguments
+     * as its value.
+     */
+    private Map<String, Object> named(Map<String, Object> given) {
+        if (spec.names().size() == 1 && given.get(spec.names().get(0)) instanceof Map<?, ?> map) {
+            Map<String, Object> named = new LinkedHashMap<>();
+            map.forEach((name, value) -> named.put(String.valueOf(name), value));
+            return named;
+        }
+        return given;
+    }
+
     /** Converts the form's texts to the values that a Jenkinsfile would have. */
     @Override
     public final Step newInstance(StaplerRequest2 req, JSONObject formData) throws FormException {
-        Map<String, Object> arguments = new LinkedHashMap<>();
-        for (Parameter parameter : spec.parameters()) {
-            Object value = formData.opt(parameter.name());
-            String text = value == null ? "" : value.toString().strip();
-            if (!text.isEmpty() && !text.equals(parameter.otherwise())) {
-                arguments.put(parameter.name(), FormValues.of(parameter.type(), text));
-            }
-        }
-        return step(arguments);
+        return step(FormValues.arguments(spec, formData::opt));
     }
 
     /** Creates a step with these arguments. */

@@ -82,6 +82,9 @@ final class StepChecks extends CodeVisitorSupport {
             }
             if (steps.assumes() && call.getNodeMetaData(Directives.STEP) != null) {
                 literals(call, spec.get());
+                StepCatalog.named(name)
+                        .flatMap(step -> DeclarativeArguments.problem(step, call))
+                        .ifPresent(problem -> problems.add(call, name + ": " + problem));
             }
         } else if (!Symbols.ALL.contains(name)) {
             Set<String> known = new TreeSet<>(steps.names());

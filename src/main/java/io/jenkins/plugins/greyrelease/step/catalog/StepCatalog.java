@@ -148,7 +148,7 @@ public final class StepCatalog {
      *
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
-    static void check(StepSpec step, Map<String, Object> given) {
+    public static void check(StepSpec step, Map<String, Object> given) {
         entry(step.name()).orElseThrow().arguments().apply(given);
     }
 

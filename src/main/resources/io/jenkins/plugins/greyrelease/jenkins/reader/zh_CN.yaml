@@ -436,6 +436,7 @@
 'Approvals': '审批'
 'Grey release': '灰度发布'
 'Grey Release: {0}': 'Grey Release：{0}'
+'for example: {0}': '例如：{0}'
 'Base images in use': '使用中的基础镜像'
 'Releases without a run': '没有运行的发布'
 'Versions in service': '在用版本'

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceSpec;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverSpec;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -25,6 +26,25 @@ class FormFieldTest {
                                     .map((MatchResult found) -> found.group(1)))
                     .doesNotContainAnyElementsOf(spec.names()));
         }
+    }
+
+    @Test
+    void aSwitchWhoseDefaultIsNotFalseCanBeLeftOut() {
+        FormField reboots = FormField.of(NodeMaintenanceSpec.NODE_MAINTENANCE, "reboots");
+        assertThat(reboots.isBox("")).isFalse();
+        assertThat(reboots.choices("", Language.ENGLISH)).hasSize(3).endsWith("true", "false");
+        assertThat(FormField.of(NodeMaintenanceSpec.NODE_MAINTENANCE, "dryRun").isBox(""))
+                .isTrue();
+    }
+
+    @Test
+    void aStoredValueThatIsNotOfferedGetsATextBox() {
+        FormField dryRun = FormField.of(NodeMaintenanceSpec.NODE_MAINTENANCE, "dryRun");
+        FormField onFailure = FormField.of(StepCatalog.CANARY_BATCH, "onFailure");
+        assertThat(dryRun.isBox("${DRY}")).isFalse();
+        assertThat(dryRun.choices("${DRY}", Language.ENGLISH)).isEmpty();
+        assertThat(onFailure.choices("Pause", Language.ENGLISH)).isEmpty();
+        assertThat(onFailure.choices("pause", Language.ENGLISH)).startsWith("rollback", "pause");
     }
 
     @Test

@@ -9,6 +9,13 @@ import org.junit.jupiter.api.Test;
 class ExpansionTest {
 
     @Test
+    void expandsTheValuesOfMaps() {
+        assertThat(Expansion.of(
+                        Map.of("fields", Map.of("labels", List.of("v${V}"))), text -> text.replace("${V}", "2")))
+                .isEqualTo(Map.of("fields", Map.of("labels", List.of("v2"))));
+    }
+
+    @Test
     void putsValuesIntoTextsAndListsOfThemAndLeavesTheRest() {
         Map<String, Object> given =
                 Map.of("image", "cart:${V}", "batches", List.of(1, "${FIRST}%", "rest"), "maxParallel", 2);

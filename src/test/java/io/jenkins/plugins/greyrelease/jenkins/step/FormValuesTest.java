@@ -2,29 +2,138 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jenkins.plugins.greyrelease.jenkins.config.FormField;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
+import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
+import io.jenkins.plugins.greyrelease.step.catalog.StepArguments;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FormValuesTest {
 
+    private static Object typed(String step, String field, String text) {
+        return FormValues.arguments(StepCatalog.named(step).orElseThrow(), Map.of(field, text)::get)
+                .get(field);
+    }
+
     @Test
     void aLineOfBatchesBecomesWhatAJenkinsfileSays() {
-        assertThat(FormValues.of(Type.BATCHES, "1, 50%,rest")).isEqualTo(List.of(1, "50%", "rest"));
-        assertThat(FormValues.of(Type.TEXTS, "gd9-a, idc:gd10")).isEqualTo(List.of("gd9-a", "idc:gd10"));
-        assertThat(FormValues.of(Type.AMOUNT, "2")).isEqualTo(2);
-        assertThat(FormValues.of(Type.AMOUNT, "25%")).isEqualTo("25%");
-        assertThat(FormValues.of(Type.BOOLEAN, "true")).isEqualTo(true);
-        assertThat(FormValues.of(Type.TEXT, "42")).isEqualTo("42");
+        assertThat(typed("canaryBatch", "batches", "1, 50%,rest")).isEqualTo(List.of(1, "50%", "rest"));
+        assertThat(typed("canaryBatch", "clusters", "gd9-a, idc:gd10")).isEqualTo(List.of("gd9-a", "idc:gd10"));
+        assertThat(typed("canaryBatch", "maxSurge", "2")).isEqualTo(2);
+        assertThat(typed("canaryBatch", "maxSurge", "25%")).isEqualTo("25%");
+        assertThat(typed("canaryBatch", "strict", "true")).isEqualTo(true);
+        assertThat(typed("canaryBatch", "app", "42")).isEqualTo("42");
+    }
+
+    @Test
+    void podExecPassesACommandLineToTheShell() {
+        assertThat(typed("podExec", "command", "ps -o pid,rss")).isEqualTo("ps -o pid,rss");
+        assertThat(typed("podExec", "command", "[ -f /ready ]")).isEqualTo("[ -f /ready ]");
+        assertThat(typed("podExec", "command", "['ps', '-o', 'pid,rss']")).isEqualTo(List.of("ps", "-o", "pid,rss"));
+        assertThat(typed("podExec", "command", "ls, -l")).isEqualTo(List.of("ls", "-l"));
+    }
+
+    @Test
+    void theCommandOfAnImageIsSplitIntoWords() {
+        assertThat(typed("buildImage", "command", "java  -Dp=a,b -Dname='a b' \"\" -jar app.jar"))
+                .isEqualTo(List.of("java", "-Dp=a,b", "-Dname=a b", "", "-jar", "app.jar"));
+        assertThat(typed("buildImage", "command", "sh, -c, echo hi")).isEqualTo(List.of("sh", "-c", "echo hi"));
+    }
+
+    @Test
+    void aNodeSelectorWithSeveralLabelsStaysOneSelector() {
+        assertThat(typed("nodeMaintenance", "nodes", "pool=blue,zone=a")).isEqualTo(List.of("pool=blue,zone=a"));
+        assertThat(typed("nodeMaintenance", "nodes", "n1, pool=blue, zone=a, pool=red, n2, zone=b"))
+                .isEqualTo(List.of("n1", "pool=blue,zone=a", "pool=red", "n2", "zone=b"));
+    }
+
+    @Test
+    void listsAndMapsCanBeTypedAsInAJenkinsfile() {
+        assertThat(typed("canaryBatch", "traffic", "[weights: [0.5, 100], match: [header: 'X-Canary: yes'],]"))
+                .isEqualTo(Map.of("weights", List.of(0.5, 100), "match", Map.of("header", "X-Canary: yes")));
+        assertThat(typed("jiraChange", "fields", "['Risk level': \"it's low\", n: 5000000000, on: true]"))
+                .isEqualTo(Map.of("Risk level", "it's low", "n", 5_000_000_000L, "on", true));
+        assertThat(typed("manualApproval", "approvers", "['cn=ops,dc=example']"))
+                .isEqualTo(List.of("cn=ops,dc=example"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[", "[x]", "['a", "['a\\", "[1] 2", "[a: 1, 2]", "[a: b()]", "[,]", "[nullable]", "{}"})
+    void textThatIsNotALiteralStaysText(String text) {
+        assertThat(typed("jiraChange", "transition", text)).isEqualTo(text);
+    }
+
+    @Test
+    void aTypedNamespaceOverridesTheDefaultOfTheJob() {
+        assertThat(typed("canaryBatch", "namespace", "default")).isEqualTo("default");
+    }
+
+    @Test
+    void theDefaultThatAFieldShowsCanBeTyped() {
+        for (StepSpec spec : StepCatalog.all()) {
+            for (Parameter parameter : spec.parameters()) {
+                FormValues.arguments(spec, Map.of(parameter.name(), parameter.otherwise())::get)
+                        .forEach((name, value) -> assertThat(StepArguments.problems(spec, name, value))
+                                .isEmpty());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "buildImage,configInto,/etc/cart",
+        "metricGate,slowerThan,500ms",
+        "metricGate,serviceLabel,backend",
+        "metricGate,bad,total{SERVICES}"
+    })
+    void aFieldThatDependsOnAnotherShowsNoErrorByItself(String step, String name, String value) {
+        assertThat(FormValues.problems(StepCatalog.named(step).orElseThrow(), name, value))
+                .isEmpty();
+    }
+
+    @Test
+    void anUntouchedFormGivesNoArguments() {
+        for (StepSpec spec : StepCatalog.all()) {
+            Map<String, Object> fields = new HashMap<>();
+            Stream.concat(FormField.of(spec, true).stream(), FormField.of(spec, false).stream())
+                    .forEach(field -> fields.put(field.getName(), field.isBox("") ? false : ""));
+            assertThat(FormValues.arguments(spec, fields::get)).as(spec.name()).isEmpty();
+        }
     }
 
     @Test
     void aValueIsShownAsItCanBeTypedAgain() {
-        assertThat(FormValues.shown(List.of(1, "50%", "rest"))).isEqualTo("1, 50%, rest");
-        assertThat(FormValues.shown(null)).isEmpty();
+        assertThat(FormValues.shown(StepCatalog.CANARY_BATCH, "batches", List.of(1, "50%", "rest")))
+                .isEqualTo("1, 50%, rest");
+        assertThat(FormValues.shown(StepCatalog.CANARY_BATCH, "batches", null)).isEmpty();
+    }
+
+    @Test
+    void savingAFormUnchangedKeepsItsListsAndMaps() {
+        List<Object> lists = List.of(
+                List.of("a"), List.of("a", "b"), List.of("a b"), List.of("a,b", "it's \\"), List.of("a=1", "b=2"));
+        List<Object> maps = List.of(Map.of(), Map.of("a b", Map.of("c", List.of(1, 0.0001, "x\ny", false))));
+        for (StepSpec spec : StepCatalog.all()) {
+            for (Parameter parameter : spec.parameters()) {
+                List<Object> values =
+                        Map.of(Type.TEXTS, lists, Type.ANY, maps).getOrDefault(parameter.type(), List.of());
+                for (Object value : values) {
+                    String shown = FormValues.shown(spec, parameter.name(), value);
+                    assertThat(typed(spec.name(), parameter.name(), shown))
+                            .as("%s %s: %s", spec.name(), parameter.name(), shown)
+                            .isEqualTo(value);
+                }
+            }
+        }
     }
 
     @ParameterizedTest

@@ -2,6 +2,8 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jenkins.plugins.greyrelease.step.release.TrafficShiftSpec;
+import java.util.List;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.StepDescriptor;
 import org.junit.jupiter.api.Test;
@@ -16,6 +18,14 @@ class GreyStepDescriptorTest {
                 .isEqualTo("Go on in gd9-a?");
     }
 
+    @Test
+    void aMisspelledNameIsReportedAsSuchByAStepWithOneParameter() throws Exception {
+        GreyStep step = new JenkinsBinding(TrafficShiftSpec.TRAFFIC_SHIFT)
+                .invokeStep(List.of(Map.of("wieght", 10)), false)
+                .orElseThrow();
+        assertThat(step.arguments()).containsOnlyKeys("wieght");
+    }
+
     /** {@code StepsTest} shows it in a real Jenkins. */
     @Test
     void jenkinsHearsThatABlockMayFollowAndThatItNeedNot() {
@@ -25,8 +35,9 @@ class GreyStepDescriptorTest {
     }
 
     @Test
-    void otherStepsAlwaysHaveABlockOrNever() {
-        assertThat(invokeStep(new CanaryBatchStep.DescriptorImpl())).isTrue();
+    void aMissingBlockIsLeftForTheStepToReport() {
+        assertThat(parseArgs(new CanaryBatchStep.DescriptorImpl())).isTrue();
+        assertThat(invokeStep(new CanaryBatchStep.DescriptorImpl())).isFalse();
         assertThat(parseArgs(new IsolatePodStep.DescriptorImpl())).isFalse();
     }
 

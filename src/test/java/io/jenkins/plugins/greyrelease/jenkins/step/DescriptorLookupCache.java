@@ -1,0 +1,12 @@
+package io.jenkins.plugins.greyrelease.jenkins.step;
+
+import org.jenkinsci.plugins.workflow.steps.StepDescriptor;
+
+/** Has the name of the class through which Declarative finds steps, because descriptors recognize that caller. */
+final class DescriptorLookupCache {
+    private DescriptorLookupCache() {}
+
+    static boolean finds(StepDescriptor descriptor, String name) {
+        return descriptor.getFunctionName().equals(name);
+    }
+}
