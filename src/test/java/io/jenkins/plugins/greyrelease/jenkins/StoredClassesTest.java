@@ -11,19 +11,22 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Running pipelines and configuration name our classes and their fields, and are lost where one has another name. What
- * is stored stands in {@code stored/classes.txt}.
+ * is stored is listed in the {@code classes.txt} of each version.
  */
 class StoredClassesTest {
-    private static final Path STORED = Path.of("src/test/resources/stored/classes.txt");
+    private static final Path STORED = Path.of("src/test/resources/stored");
     private static final String PACKAGE = "io.jenkins.plugins.greyrelease.";
 
-    @Test
-    void everyClassAndFieldThatIsStoredIsStillThere() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"classes.txt", "93587392/classes.txt"})
+    void everyClassAndFieldThatIsStoredIsStillThere(String file) throws IOException {
         List<String> complaints = new ArrayList<>();
-        for (String line : Files.readAllLines(STORED)) {
+        for (String line : Files.readAllLines(STORED.resolve(file))) {
             if (!line.startsWith("#")) {
                 List<String> words = List.of(line.split(" "));
                 complaints.addAll(complaints(words.get(0), words.subList(1, words.size())));

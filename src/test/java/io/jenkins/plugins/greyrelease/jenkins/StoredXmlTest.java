@@ -1,33 +1,41 @@
 package io.jenkins.plugins.greyrelease.jenkins;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.approval.ApprovalJson;
 import io.jenkins.plugins.greyrelease.jenkins.config.GreyReleaseConfiguration;
 import io.jenkins.plugins.greyrelease.jenkins.freestyle.CanaryBatchBuilder;
+import io.jenkins.plugins.greyrelease.jenkins.freestyle.StepBuilder;
+import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
+import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
-/**
- * What earlier versions wrote into Jenkins' XML files, {@code stored/jenkins.xml}, is read by today's classes, whole.
- */
+/** What earlier versions wrote into Jenkins' XML files is read completely by today's classes. */
 class StoredXmlTest {
-    private static final Path STORED = Path.of("src/test/resources/stored/jenkins.xml");
+    private static final Path STORED = Path.of("src/test/resources/stored");
+    private static final String FIRST = "jenkins.xml";
+    private static final String SECOND = "93587392/jenkins.xml";
 
-    private static List<Element> stored() throws Exception {
+    private static List<Element> stored(String name) throws Exception {
         Element root = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
-                .parse(STORED.toFile())
+                .parse(STORED.resolve(name).toFile())
                 .getDocumentElement();
         List<Element> stored = new ArrayList<>();
         for (Element file : children(root)) {
@@ -51,8 +59,8 @@ class StoredXmlTest {
         return JenkinsXml.read(element);
     }
 
-    private static <T> List<T> all(Class<T> type) throws Exception {
-        return stored().stream()
+    private static <T> List<T> all(String name, Class<T> type) throws Exception {
+        return stored(name).stream()
                 .map(StoredXmlTest::read)
                 .filter(type::isInstance)
                 .map(type::cast)
@@ -84,10 +92,11 @@ class StoredXmlTest {
     /**
      * A field that today's class does not have fails the reading; one that is read wrongly is written wrongly again.
      */
-    @Test
-    void everythingThatWasStoredIsReadAndWrittenAgainAsItWas() throws Exception {
-        assertThat(stored()).hasSizeGreaterThan(10);
-        for (Element element : stored()) {
+    @ParameterizedTest
+    @ValueSource(strings = {FIRST, SECOND})
+    void everythingThatWasStoredIsReadAndWrittenAgainAsItWas(String name) throws Exception {
+        assertThat(stored(name)).hasSizeGreaterThan(10);
+        for (Element element : stored(name)) {
             Element again = DocumentBuilderFactory.newInstance()
                     .newDocumentBuilder()
                     .parse(new java.io.ByteArrayInputStream(
@@ -101,7 +110,7 @@ class StoredXmlTest {
     @Test
     void theClustersOfTheSystemPageAreThoseThatWereTyped() throws Exception {
         List<ClusterSpec> clusters =
-                all(GreyReleaseConfiguration.class).get(0).spec().clusters();
+                all(FIRST, GreyReleaseConfiguration.class).get(0).spec().clusters();
         assertThat(clusters).extracting(ClusterSpec::name).containsExactly("gd9-a", "gd9-b", "nh-a");
         assertThat(clusters).extracting(ClusterSpec::idc).containsExactly("gd9", "gd9", "nh");
         assertThat(clusters.get(0).labels()).isEqualTo(Map.of("stage", "prod", "tier", "1"));
@@ -110,7 +119,7 @@ class StoredXmlTest {
 
     @Test
     void aBuildStepAsksForWhatItAskedFor() throws Exception {
-        assertThat(all(CanaryBatchBuilder.class)).singleElement().satisfies(builder -> assertThat(
+        assertThat(all(FIRST, CanaryBatchBuilder.class)).singleElement().satisfies(builder -> assertThat(
                         builder.getStep().arguments())
                 .isEqualTo(Map.of(
                         "app",
@@ -126,8 +135,34 @@ class StoredXmlTest {
     }
 
     @Test
-    void recordsOfApprovalsAreReadAndWrittenAgainAsTheyWere() throws Exception {
-        List<String> records = stored().stream()
+    void storedServicesAreStillConfigured() throws Exception {
+        GreyReleaseConfiguration configuration =
+                all(SECOND, GreyReleaseConfiguration.class).get(0);
+        assertThat(configuration.spec().clusters())
+                .extracting(ClusterSpec::name)
+                .containsExactly("gd9-a", "gd9-b", "nh-a");
+        assertThat(configuration.getGitlab().getUrl()).endsWith("/gitlab");
+        assertThat(configuration.getPrometheus().getUrl()).endsWith("/prom-CLUSTER");
+    }
+
+    @Test
+    void theArgumentsOfStoredBuildStepsAreStillValid() throws Exception {
+        List<StepBuilder> builders = all(SECOND, StepBuilder.class);
+        assertThat(builders).hasSize(5);
+        for (StepBuilder builder : builders) {
+            GreyStep step = (GreyStep) builder.getClass().getMethod("getStep").invoke(builder);
+            Map<String, Object> arguments = new HashMap<>(step.arguments());
+            arguments.computeIfPresent(
+                    "image", (name, image) -> image.toString().replace("${BUILD_NUMBER}", "1"));
+            assertThat(arguments).isNotEmpty();
+            assertThatCode(() -> StepCatalog.check(step.spec(), arguments)).doesNotThrowAnyException();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({FIRST + ",bob true fine by bob", SECOND + ",'alice true '"})
+    void recordsOfApprovalsAreReadAndWrittenAgainAsTheyWere(String name, String firstVote) throws Exception {
+        List<String> records = stored(name).stream()
                 .flatMap(element -> texts(element).values().stream())
                 .filter(text -> text.startsWith("{\"id\":\"Approval"))
                 .toList();
@@ -138,6 +173,6 @@ class StoredXmlTest {
         }
         assertThat(ApprovalJson.read(records.get(0)).votes())
                 .extracting(vote -> vote.person() + " " + vote.yes() + " " + vote.comment())
-                .containsExactly("bob true fine by bob");
+                .containsExactly(firstVote);
     }
 }
