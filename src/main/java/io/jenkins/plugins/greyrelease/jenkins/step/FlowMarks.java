@@ -86,22 +86,24 @@ final class FlowMarks {
     }
 
     private static Found mark(FlowNode node) {
+        FlowNode step = stepOf(node);
+        String name = step.getDisplayFunctionName();
+        if (name.equals(CATCH_ERROR)) {
+            // Its warning is the result of the stage, which differs from that of the build.
+            return new Found(
+                    node.getError() == null ? Result.SUCCESS : buildResult(ArgumentsAction.getArguments(step)), name);
+        }
         WarningAction warning = node.getAction(WarningAction.class);
-        String name = node.getDisplayFunctionName();
-        // On catchError, a warning is the result of the stage, and there is none by default.
-        if (warning != null && !name.equals(CATCH_ERROR)) {
-            return new Found(warning.getResult(), name);
-        }
-        if (node instanceof BlockEndNode<?> end
-                && node.getError() != null
-                && end.getAction(BodyInvocationAction.class) != null) {
-            for (FlowNode step : end.getStartNode().getParents()) {
-                if (step.getDisplayFunctionName().equals(CATCH_ERROR)) {
-                    return new Found(buildResult(ArgumentsAction.getArguments(step)), CATCH_ERROR);
-                }
-            }
-        }
-        return new Found(Result.SUCCESS, "");
+        return new Found(warning == null ? Result.SUCCESS : warning.getResult(), name);
+    }
+
+    /**
+     * The node with the step's name and arguments. A step with a block puts its error and warning on the block's end.
+     */
+    private static FlowNode stepOf(FlowNode node) {
+        return node instanceof BlockEndNode<?> end && end.getAction(BodyInvocationAction.class) != null
+                ? end.getStartNode().getParents().get(0)
+                : node;
     }
 
     /** As {@code CatchErrorStep} reads its parameter: null is SUCCESS, and an unknown name is FAILURE. */
