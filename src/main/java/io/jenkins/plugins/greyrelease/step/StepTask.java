@@ -17,6 +17,11 @@ public interface StepTask {
     /** The namespace that the task uses; empty: no particular one, so all must be allowed. */
     String namespace();
 
+    /** All namespaces that the task uses, if it can use several. The run must be allowed to use each of them. */
+    default List<String> namespaces() {
+        return List.of(namespace());
+    }
+
     /** Whether the task changes nothing and reads no cluster, so that every run may do it. */
     default boolean onlyAsks() {
         return false;

@@ -81,16 +81,20 @@ public final class TaskRunner {
         boolean inNoCluster = task.namespace().isEmpty() && task.clusters().isEmpty();
         return task.onlyAsks() || inNoCluster
                 ? fleet
-                : KnownFleet.of(fleet, task.clusters(), names -> rules.problems(task.namespace(), names, List.of()));
+                : KnownFleet.of(fleet, task.clusters(), names -> problems(names, List.of()));
+    }
+
+    private List<String> problems(List<String> clusters, List<String> pushes) {
+        return task.namespaces().stream()
+                .flatMap(namespace -> rules.problems(namespace, clusters, pushes).stream())
+                .distinct()
+                .toList();
     }
 
     private void begin(List<FleetMember> members) {
         List<String> problems = task.onlyAsks()
                 ? List.of()
-                : rules.problems(
-                        task.namespace(),
-                        members.stream().map(FleetMember::name).toList(),
-                        task.pushes(host.registries()));
+                : problems(members.stream().map(FleetMember::name).toList(), task.pushes(host.registries()));
         if (!problems.isEmpty()) {
             outcome.complete(new StepOutcome(Status.REFUSED, String.join("\n", problems), Map.of()));
             return;

@@ -119,7 +119,7 @@ public record ClusterFailoverArgs(
         return !terms.dryRun() && !terms.note();
     }
 
-    /** Empty where there are several: then all must be allowed. */
+    /** Empty if there are several; see {@link #namespaces}. */
     @Override
     public String namespace() {
         return namespaces.size() == 1 ? namespaces.get(0) : "";
