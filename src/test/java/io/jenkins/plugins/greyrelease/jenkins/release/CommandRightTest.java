@@ -2,10 +2,36 @@ package io.jenkins.plugins.greyrelease.jenkins.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jenkins.plugins.greyrelease.jenkins.release.CommandRight.Origin;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CommandRightTest {
+    private static final Origin ADMIN = new Origin("hudson.model.Cause$UserIdCause", "admin", List::of);
+
+    private static Origin triggeredBy(Origin upstream) {
+        return new Origin("hudson.model.Cause$UpstreamCause", null, () -> List.of(upstream));
+    }
+
+    private static Origin builtBy(Origin upstream) {
+        return new Origin(CommandRight.BUILD_STEP, null, () -> List.of(upstream));
+    }
+
+    @Test
+    void anUpstreamTriggerDoesNotPassOnThePermissionOfItsStarter() {
+        assertThat(CommandRight.people(List.of(triggeredBy(ADMIN)), 10)).isEmpty();
+        assertThat(CommandRight.people(List.of(builtBy(triggeredBy(ADMIN))), 10))
+                .isEmpty();
+        assertThat(CommandRight.people(List.of(triggeredBy(builtBy(ADMIN))), 10))
+                .isEmpty();
+    }
+
+    @Test
+    void theBuildStepPassesOnThePermissionOfItsStarter() {
+        assertThat(CommandRight.people(List.of(ADMIN), 10)).containsExactly("admin");
+        assertThat(CommandRight.people(List.of(builtBy(builtBy(ADMIN))), 10)).containsExactly("admin");
+        assertThat(CommandRight.people(List.of(builtBy(builtBy(ADMIN))), 1)).isEmpty();
+    }
 
     @Test
     void everybodyWhoStartedTheRunNeedsThePermission() {
