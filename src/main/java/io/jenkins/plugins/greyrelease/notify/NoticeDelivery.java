@@ -46,7 +46,7 @@ public final class NoticeDelivery {
         try {
             NoticeForm form = to.form().get();
             NoticeReceiver receiver =
-                    new NoticeReceiver(to.url(), to.secret().get(), to.login().get());
+                    new NoticeReceiver(to.url(), to.secret().get(), to.login().get(), to.name());
             NoticeRequest written =
                     form.write(notice, receiver, client.scheduler().now());
             HttpRequest.Builder request =

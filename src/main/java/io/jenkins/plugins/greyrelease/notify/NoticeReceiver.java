@@ -11,8 +11,14 @@ import java.util.List;
  * @param url without secrets: everybody may read it
  * @param secret for a signature; empty: none is configured
  * @param login a token, or user and password, wherever the receiver wants them: in a header, the address or the body
+ * @param name of the notification in the configuration; empty: unknown
  */
-public record NoticeReceiver(URI url, String secret, ServiceLogin login) {
+public record NoticeReceiver(URI url, String secret, ServiceLogin login, String name) {
+    /** A receiver without a name. */
+    public NoticeReceiver(URI url, String secret, ServiceLogin login) {
+        this(url, secret, login, "");
+    }
+
     /** Takes its secrets out of what it answers. */
     Redaction redaction() {
         return Redaction.of(login.header().stream().toList()).and(List.of(secret));

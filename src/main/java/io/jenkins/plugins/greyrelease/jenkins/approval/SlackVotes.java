@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.notify.chat.SlackClick;
 import io.jenkins.plugins.greyrelease.step.approval.ClickedVote;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.kohsuke.stapler.StaplerRequest2;
@@ -47,8 +48,8 @@ public class SlackVotes extends SignedWebhook {
         SlackClick.Proof proof = new SlackClick.Proof(
                 Objects.toString(request.getHeader("X-Slack-Request-Timestamp"), ""),
                 Objects.toString(request.getHeader("X-Slack-Signature"), ""));
-        Optional<NotifySpec> chat = GreyReleaseConfiguration.get().clicked(proof, body.get());
-        if (chat.isEmpty()) {
+        List<NotifySpec> signers = GreyReleaseConfiguration.get().clicked(proof, body.get());
+        if (signers.isEmpty()) {
             answer(response, HttpServletResponse.SC_FORBIDDEN, "this is not signed with the secret of a notification");
             return;
         }
@@ -66,7 +67,7 @@ public class SlackVotes extends SignedWebhook {
         }
         Computer.threadPoolForRemoting.execute(() -> ClickedVote.tell(
                 click.get(),
-                chat.get().accounts(),
+                ClickedVote.accounts(click.get(), signers),
                 open.get().run().elsewhere(),
                 open.get().people(),
                 ReleaseManager.get().scheduler().now()));

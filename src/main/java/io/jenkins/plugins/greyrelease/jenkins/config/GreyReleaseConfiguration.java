@@ -290,14 +290,14 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
         return liveServices.deliveries().receive(webhookSecret.get(), signature, body);
     }
 
-    /** The notification whose chat has sent a click, as the signature proves; empty: none. */
-    public Optional<NotifySpec> clicked(SlackClick.Proof proof, byte[] body) {
+    /** The notifications whose secret has signed a click. All channels of one Slack app have the same secret. */
+    public List<NotifySpec> clicked(SlackClick.Proof proof, byte[] body) {
         return spec().notifications().stream()
                 .filter(each -> each.form().equals(NotifySpec.SLACK))
                 .filter(each -> each.signedWith()
                         .filter(id -> proof.holds(clickSecret(id), body, scheduler.now()))
                         .isPresent())
-                .findFirst();
+                .toList();
     }
 
     private String clickSecret(String id) {

@@ -27,8 +27,12 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
     /** Slack's own limit, after which a request may be somebody's copy. */
     private static final Duration FRESH = Duration.ofMinutes(5);
 
-    /** What the buttons of one message are for. */
-    public record Target(String run, Notice.Ballot ballot) {
+    /**
+     * What the buttons of one message are for.
+     *
+     * @param notification the name of the notification that posted them; empty in buttons of older versions
+     */
+    public record Target(String run, Notice.Ballot ballot, String notification) {
 
         String written() {
             return ChatHook.JSON
@@ -36,6 +40,7 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
                     .put("run", run)
                     .put("approval", ballot.approval())
                     .put("code", ballot.code())
+                    .put("notification", notification)
                     .toString();
         }
 
@@ -44,7 +49,8 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
             return new Target(
                     value.path("run").asText(),
                     new Notice.Ballot(
-                            value.path("approval").asText(), value.path("code").asText()));
+                            value.path("approval").asText(), value.path("code").asText()),
+                    value.path("notification").asText());
         }
     }
 

@@ -38,7 +38,7 @@ public final class SlackForm implements NoticeForm {
             notice.run()
                     .ballot()
                     .ifPresent(ballot ->
-                            buttons(blocks, new SlackClick.Target(notice.run().id(), ballot)));
+                            buttons(blocks, new SlackClick.Target(notice.run().id(), ballot, receiver.name())));
         }
         return ChatHook.request(ChatHook.address(receiver, "/"), body);
     }

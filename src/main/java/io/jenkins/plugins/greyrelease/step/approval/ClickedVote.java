@@ -4,10 +4,13 @@ import io.jenkins.plugins.greyrelease.approval.Account;
 import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.approval.ApproverDirectory;
 import io.jenkins.plugins.greyrelease.approval.Vote;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.NotifySpec;
 import io.jenkins.plugins.greyrelease.notify.chat.SlackClick;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Turns a click on a button in a chat into a vote. It counts for what the message with the button asked, and only if an
@@ -15,6 +18,22 @@ import java.util.Optional;
  */
 public final class ClickedVote {
     private ClickedVote() {}
+
+    /**
+     * The accounts of the notification that posted the button. A button of an older version names no notification, and
+     * a notification may have been renamed; then the first one that knows the user applies.
+     *
+     * @param signers the notifications whose secret has signed the click
+     */
+    public static Map<String, String> accounts(SlackClick click, List<NotifySpec> signers) {
+        return Stream.concat(
+                        signers.stream().filter(each -> each.name()
+                                .equals(click.target().notification())),
+                        signers.stream().filter(each -> each.accounts().containsKey(click.user())))
+                .findFirst()
+                .<Map<String, String>>map(NotifySpec::accounts)
+                .orElse(Map.of());
+    }
 
     /**
      * Passes the vote on, or notes why it does not count: the note reaches the chat as an event.

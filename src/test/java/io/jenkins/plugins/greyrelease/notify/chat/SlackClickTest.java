@@ -53,7 +53,7 @@ class SlackClickTest {
     /** As Slack's documentation of {@code block_actions} has it, shortened. */
     @Test
     void aClickComesBackWithWhatTheButtonWasFor() {
-        SlackClick.Target target = new SlackClick.Target("店/release#12", new Notice.Ballot("a1", "3f9a0b12"));
+        SlackClick.Target target = new SlackClick.Target("店/release#12", new Notice.Ballot("a1", "3f9a0b12"), "ops");
         String value = target.written().replace("\"", "\\\"");
         String json =
                 "{\"type\":\"block_actions\",\"user\":{\"id\":\"U012AB3CD\",\"username\":\"alice\",\"team_id\":\"T1\"},"
@@ -61,6 +61,15 @@ class SlackClickTest {
                         + "\",\"type\":\"button\",\"action_ts\":\"1548426417.840180\"}]}";
         assertThat(SlackClick.read(payload(json)))
                 .contains(new SlackClick("1548426417.840180", "U012AB3CD", "alice", false, target));
+    }
+
+    @Test
+    void aButtonOfAnOlderVersionNamesNoNotification() {
+        String json = """
+                {"actions": [{"action_id": "grey-yes",
+                  "value": "{\\"run\\":\\"a#1\\",\\"approval\\":\\"a1\\",\\"code\\":\\"3f9a0b12\\"}"}]}""";
+        assertThat(SlackClick.read(payload(json)).orElseThrow().target())
+                .isEqualTo(new SlackClick.Target("a#1", new Notice.Ballot("a1", "3f9a0b12"), ""));
     }
 
     @Test

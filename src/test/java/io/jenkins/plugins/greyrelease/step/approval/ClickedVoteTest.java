@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.approval.RecordedVote;
 import io.jenkins.plugins.greyrelease.approval.VoteSubject;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetReader;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.NotifySpec;
 import io.jenkins.plugins.greyrelease.notify.Notice;
 import io.jenkins.plugins.greyrelease.notify.chat.SlackClick;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.step.Desk;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Votes that are given by buttons in a chat. */
 class ClickedVoteTest {
@@ -32,7 +37,7 @@ class ClickedVoteTest {
                 "the one",
                 yes,
                 new SlackClick.Target(
-                        "shop/release#12", new Notice.Ballot(run.approval().id(), code)));
+                        "shop/release#12", new Notice.Ballot(run.approval().id(), code), "ops"));
     }
 
     private void tell(SlackClick click) {
@@ -56,6 +61,28 @@ class ClickedVoteTest {
                 .extracting(RecordedVote::vote)
                 .extracting(vote -> vote.person() + " " + vote.from())
                 .contains("alice Slack, click 1.0", "bob Slack, click 3.0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop, U1, alice",
+        "pay, U2, bob",
+        "shop, U2,",
+        "pay, U1,",
+        "'', U2, bob",
+        "renamed, U1, alice",
+        "'', U9,"
+    })
+    void withTwoChannelsOfOneAppTheAccountsOfTheButtonsChannelApply(String channel, String user, String person) {
+        List<NotifySpec> signers = FleetReader.read("fleet.yaml", """
+                        clusters: [{name: a}]
+                        notify:
+                          - {name: shop, form: slack, url: 'https://s.example', credentials: a, secret: s, accounts: {U1: alice}}
+                          - {name: pay, form: slack, url: 'https://s.example', credentials: b, secret: s, accounts: {U2: bob}}
+                        """).notifications();
+        SlackClick click = new SlackClick(
+                "1.0", user, "", true, new SlackClick.Target("a#1", new Notice.Ballot("a1", "3f9a0b12"), channel));
+        assertThat(ClickedVote.accounts(click, signers).get(user)).isEqualTo(person);
     }
 
     @Test
