@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.gitlab;
 
+import io.jenkins.plugins.greyrelease.runtime.Printable;
 import java.util.stream.Collectors;
 
 /** The comment on a merge request, in GitLab's Markdown. Pure. */
@@ -9,7 +10,7 @@ final class CommentText {
     /** What only the comments of this job begin with; people do not see it. */
     static String mark(CommitLink link) {
         // two hyphens would end what people do not see
-        return "<!-- grey-release: " + link.job().replace("--", "- -") + " -->";
+        return "<!-- grey-release: " + Printable.line(link.job()).replace("--", "- -") + " -->";
     }
 
     /** The whole comment; empty while nothing is released. */
@@ -32,8 +33,13 @@ final class CommentText {
                         .collect(Collectors.joining());
     }
 
-    /** As it is: names of people and numbers of tickets in it must mail nobody and link to nothing. */
+    /**
+     * A code span, so that names and numbers in the text notify nobody and link to nothing. It has one line, because
+     * GitLab runs a line that starts with a slash as a quick action.
+     */
     private static String code(String text) {
-        return text.isEmpty() ? "" : "`" + text.replace('`', '\'').replace("|", "\\|") + "`";
+        // A backslash before a pipe would cancel the one that escapes it.
+        String plain = Printable.line(text).replace('`', '\'').replace("\\|", "\\ |");
+        return text.isEmpty() ? "" : "`" + plain.replace("|", "\\|") + "`";
     }
 }

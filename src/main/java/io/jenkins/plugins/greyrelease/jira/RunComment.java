@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jira;
 
+import io.jenkins.plugins.greyrelease.runtime.Printable;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,7 +40,7 @@ record RunComment(String run, String url, List<String> lines) {
      * @param time such as {@code 2026-11-21 20:15 UTC}
      */
     RunComment with(String time, String text) {
-        String words = text.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+        String words = Printable.line(text).strip();
         boolean last = !lines.isEmpty() && lines.get(lines.size() - 1).endsWith(" UTC " + words);
         if (last || lines.contains(time + " " + words)) {
             return this;

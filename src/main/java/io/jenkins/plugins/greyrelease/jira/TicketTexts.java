@@ -11,12 +11,14 @@ import java.util.Map;
  * paragraphs of plain text are used.
  */
 final class TicketTexts {
+    private static final String BACKSLASH = "&#92;";
+
     private TicketTexts() {}
 
     /** Lines as a body to send. An empty document paragraph has no content: Jira refuses empty texts. */
     static Object body(List<String> lines, boolean cloud) {
         if (!cloud) {
-            return String.join("\n", lines);
+            return escaped(String.join("\n", lines));
         }
         List<Object> paragraphs = new ArrayList<>();
         for (String line : lines) {
@@ -26,6 +28,18 @@ final class TicketTexts {
         Map<String, Object> document = node("doc", "content", paragraphs);
         document.put("version", 1);
         return document;
+    }
+
+    /**
+     * Data Center renders wiki markup. Brackets start links and mentions, braces start macros, and exclamation marks
+     * enclose images. Two backslashes are a line break, so a backslash needs an entity.
+     */
+    private static String escaped(String text) {
+        return text.replace("\\", BACKSLASH).replaceAll("[\\[{!]", "\\\\$0");
+    }
+
+    private static String unescaped(String markup) {
+        return markup.replaceAll("\\\\([\\[{!])", "$1").replace(BACKSLASH, "\\");
     }
 
     private static Map<String, Object> node(String type, String key, Object value) {
@@ -38,7 +52,7 @@ final class TicketTexts {
     /** The lines of a body that was read, of either kind. */
     static List<String> lines(Object body) {
         if (body instanceof String text) {
-            return List.of(text.split("\\R", -1));
+            return List.of(unescaped(text).split("\\R", -1));
         }
         List<String> lines = new ArrayList<>();
         if (body instanceof Map<?, ?> document && document.get("content") instanceof Collection<?> blocks) {

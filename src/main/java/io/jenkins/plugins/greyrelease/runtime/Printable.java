@@ -12,6 +12,8 @@ public final class Printable {
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\u0080-\\u009f&&[^\\n\\t]]");
 
+    private static final Pattern SPACE = Pattern.compile("[\\p{Z}\\p{Cc}]+");
+
     private Printable() {}
 
     /** Without control characters but line breaks and tabs; colours are left out, of others a mark stays. */
@@ -19,7 +21,14 @@ public final class Printable {
         return CONTROL.matcher(SEQUENCE.matcher(words).replaceAll("")).replaceAll("\uFFFD");
     }
 
-    /** The same as one entry of a log: its further lines are indented, so that none looks like an entry of its own. */
+    /** One line: each run of white space, line separators and control characters becomes one space. */
+    public static String line(String words) {
+        return SPACE.matcher(words).replaceAll(" ");
+    }
+
+    /**
+     * {@link #text} as one entry of a log: its further lines are indented, so that none looks like an entry of its own.
+     */
     public static String entry(String words) {
         return text(words).replace("\n", "\n    ");
     }

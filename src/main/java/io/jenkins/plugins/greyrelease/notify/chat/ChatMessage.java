@@ -36,6 +36,11 @@ record ChatMessage(String text, String link, String linkText) {
         return app + where + batch + (notice.batches() == 0 || notice.batch() == 0 ? "" : " of " + notice.batches());
     }
 
+    /** For chats that interpret tags in plain text, such as {@code <at user_id="all">} and {@code <@all>}. */
+    ChatMessage withoutTags() {
+        return new ChatMessage(text.replace('<', '＜'), link, linkText.replace('<', '＜'));
+    }
+
     /** All of it as plain text: chats make links of addresses. */
     String plain() {
         return link.isEmpty() ? text : text + "\n" + linkText + ": " + link;

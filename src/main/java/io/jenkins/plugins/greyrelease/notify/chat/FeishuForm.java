@@ -34,7 +34,8 @@ public final class FeishuForm implements NoticeForm {
             body.put("timestamp", second).put("sign", Base64.getEncoder().encodeToString(signature));
         }
         body.put("msg_type", "text");
-        body.putObject("content").put("text", ChatMessage.of(notice).plain());
+        body.putObject("content")
+                .put("text", ChatMessage.of(notice).withoutTags().plain());
         return ChatHook.request(ChatHook.address(receiver, "/"), body);
     }
 

@@ -27,7 +27,8 @@ public final class WeComForm implements NoticeForm {
     @Override
     public NoticeRequest write(Notice notice, NoticeReceiver receiver, Instant at) {
         ObjectNode body = ChatHook.JSON.createObjectNode().put("msgtype", "text");
-        body.putObject("text").put("content", ChatMessage.of(notice).plain(LONGEST));
+        body.putObject("text")
+                .put("content", ChatMessage.of(notice).withoutTags().plain(LONGEST));
         return ChatHook.request(ChatHook.address(receiver, "?key="), body);
     }
 

@@ -47,8 +47,8 @@ class ChatFormsTest {
     }
 
     private static NoticeRequest written(String form, Notice notice, String url, String secret) {
-        NoticeReceiver receiver =
-                new NoticeReceiver(URI.create("https://chat.example" + url), secret, new ServiceLogin.Bearer("t0ken"));
+        NoticeReceiver receiver = new NoticeReceiver(
+                URI.create("https://chat.example" + url), secret, new ServiceLogin.Bearer("t0ken"), "ops");
         return Extensions.INCLUDED.named(NoticeForm.class, form).write(notice, receiver, AT);
     }
 
@@ -67,6 +67,16 @@ class ChatFormsTest {
         assertThat(body(request))
                 .isEqualTo("{\"msgtype\":\"text\",\"text\":{\"content\":\"shop/cart in gd9-a, batch 1 of 3: 检查通过\\n"
                         + "shop/release#12: " + RUN + "\"}}");
+    }
+
+    @Test
+    void aTagInATextMentionsNobodyInFeishuAndWeCom() {
+        Notice notice = notice(Kind.PAUSED, "<at user_id=\"all\">all</at> <@all>");
+        for (String form : List.of("feishu", "wecom")) {
+            assertThat(body(written(form, notice, "/hook", "")))
+                    .contains("＜at user_id", "＜@all>")
+                    .doesNotContain("<");
+        }
     }
 
     @Test
@@ -129,7 +139,7 @@ class ChatFormsTest {
         }
         assertThat(asked)
                 .contains("\"value\":\"{\\\"run\\\":\\\"shop/release#12\\\",\\\"approval\\\":\\\"a1\\\","
-                        + "\\\"code\\\":\\\"3f9a0b12\\\"}\"");
+                        + "\\\"code\\\":\\\"3f9a0b12\\\",\\\"notification\\\":\\\"ops\\\"}\"");
         assertThat(body(written("slack", notice(Kind.PAUSED, "paused"), "/services", "s3cret")))
                 .doesNotContain("button");
     }
