@@ -110,7 +110,7 @@ public record CapacitySurvey(
         CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
         for (FleetMember member : members) {
             all = all.thenCompose(before -> silent.get() == null
-                            ? usage(member, week, workloads.get(member.name()))
+                            ? usage(member, week, workloads)
                             : CompletableFuture.failedFuture(silent.get()))
                     .handle((usage, failure) -> {
                         synchronized (usages) {
@@ -130,7 +130,8 @@ public record CapacitySurvey(
         return all;
     }
 
-    private CompletableFuture<ClusterUsage> usage(FleetMember member, Week week, ClusterWorkloads workloads) {
+    private CompletableFuture<ClusterUsage> usage(
+            FleetMember member, Week week, Map<String, ClusterWorkloads> workloads) {
         status.accept("asks the Prometheus of " + member.name());
         MetricServer server = servers.apply(member);
         Prometheus prometheus = new Prometheus(server);
@@ -141,11 +142,12 @@ public record CapacitySurvey(
                     Set<String> values = found.stream()
                             .map(each -> each.labels().getOrDefault(label, ""))
                             .collect(Collectors.toSet());
-                    String matcher = ClusterMatcher.of(member.name(), label, values, sharing(server.url()));
+                    String matcher =
+                            ClusterMatcher.of(member.name(), label, values, sharing(server.url()), workloads.keySet());
                     return new UsageReader(prometheus, member.name(), new UsageQueries(matcher, namespaces), status)
                             .read(
                                     week,
-                                    workloads.apps().stream()
+                                    workloads.get(member.name()).apps().stream()
                                             .map(DeployedApp::key)
                                             .toList());
                 });

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.capacity;
 
+import java.util.Collection;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -16,9 +17,11 @@ final class ClusterMatcher {
      * @param label by which metrics of several clusters are told apart
      * @param values of that label; an empty one: metrics without it
      * @param sharing how many clusters of the fleet have their metrics there
+     * @param known the clusters that the caller may use. Other values are not quoted, because the label may be any
+     *     label of any namespace, such as {@code pod}
      * @throws IllegalStateException if nobody can tell which metrics are those of the cluster, in words for people
      */
-    static String of(String cluster, String label, Set<String> values, int sharing) {
+    static String of(String cluster, String label, Set<String> values, int sharing, Collection<String> known) {
         if (values.isEmpty()) {
             throw new IllegalStateException("its Prometheus has no container_memory_working_set_bytes of the last day;"
                     + " it must scrape /metrics/cadvisor of the kubelets");
@@ -30,7 +33,7 @@ final class ClusterMatcher {
             return "";
         }
         SortedSet<String> named = new TreeSet<>(values);
-        named.remove("");
+        named.retainAll(known);
         throw new IllegalStateException("its Prometheus has the metrics of several clusters, and none has "
                 + label + "=\"" + cluster + "\""
                 + (named.isEmpty()

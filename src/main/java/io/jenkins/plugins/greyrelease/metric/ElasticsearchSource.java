@@ -166,6 +166,8 @@ public final class ElasticsearchSource implements MetricSource {
         ObjectNode time = filter.addObject().putObject("range").putObject(TIME);
         time.put("gte", question.since().toString());
         question.until().ifPresent(until -> time.put("lt", until.toString()));
+        // A custom query such as "PODS OR *" must not reach the documents of other pods.
+        filter.add(query(chosen));
         ObjectNode each = search.putObject("aggs").putObject("pods");
         each.putObject("terms").put("field", fields.pod()).put("size", MOST_PODS);
         each.putObject("aggs").putObject("bad").set("filter", query(what.bad().replace(PODS, chosen)));

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.metric;
 import io.jenkins.plugins.greyrelease.metric.CounterQueries.Values;
 import io.jenkins.plugins.greyrelease.metric.Prometheus.Series;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -96,7 +98,7 @@ record QueryCheck(Prometheus prometheus, CounterQueries queries, MetricQuestion 
                     .thenCompose(others -> others.isEmpty()
                             ? missingMetric(selector, scope).thenApply(problem::concat)
                             : CompletableFuture.completedFuture(problem + "Labels found on other series of the metric: "
-                                    + labels(others, selector) + ". Check that Prometheus scrapes the app, and set "
+                                    + otherLabels(others) + ". Check that Prometheus scrapes the app, and set "
                                     + (question.requests().isByService()
                                             ? "'serviceLabel'"
                                             : "'namespaceLabel' and 'podLabel'")
@@ -116,6 +118,26 @@ record QueryCheck(Prometheus prometheus, CounterQueries queries, MetricQuestion 
                     + (names.isEmpty() ? "none" : names)
                     + ". Correct 'preset', 'requests' or 'bad', or make the app export the metric from its start";
         });
+    }
+
+    /**
+     * The series may belong to namespaces that the run may not use, so a value is quoted only if it names a pod or
+     * Service of this release.
+     */
+    private String otherLabels(List<Series> found) {
+        Pattern own = Pattern.compile(CounterQueries.bothVersions(question));
+        return found.stream()
+                .flatMap(series -> series.labels().keySet().stream())
+                .filter(label -> !label.equals("__name__"))
+                .distinct()
+                .sorted()
+                .map(label -> found.stream()
+                        .map(series -> series.labels().getOrDefault(label, ""))
+                        .filter(own.asMatchPredicate())
+                        .min(Comparator.naturalOrder())
+                        .map(value -> label + " (" + value + ")")
+                        .orElse(label))
+                .collect(Collectors.joining(", "));
     }
 
     private static String labels(List<Series> found, SeriesSelector selector) {

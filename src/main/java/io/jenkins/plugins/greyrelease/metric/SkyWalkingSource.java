@@ -14,6 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -111,9 +112,11 @@ public final class SkyWalkingSource implements MetricSource {
                 .filter(service -> isOf(pods, service.path("shortName").asText()))
                 .toList();
         if (own.isEmpty()) {
+            // The other services may belong to namespaces that the run may not use.
             throw new QueryMismatchException("SkyWalking has no service " + pods.app() + " or " + pods.app() + "."
-                    + pods.namespace() + ". Services found: "
+                    + pods.namespace() + ". Services with a similar name: "
                     + services.findValuesAsText("shortName").stream()
+                            .filter(name -> name.toLowerCase(Locale.ROOT).contains(pods.app()))
                             .sorted()
                             .limit(20)
                             .toList()

@@ -245,7 +245,9 @@ class MetricSourcesTest {
         replaceInResponses("\"cart-", "\"shop/cart-");
         assertThat(run("http", Map.of()).message()).contains("misconfigured", "Keys found: [shop/cart-");
         replaceInResponses("\"shortName\":\"cart\"", "\"shortName\":\"basket\"");
-        assertThat(run("skywalking", Map.of()).message()).contains("misconfigured", "Services found: [basket");
+        assertThat(run("skywalking", Map.of()).message())
+                .contains("misconfigured", "Services with a similar name: []")
+                .doesNotContain("basket");
         assertThat(run("http", Map.of("podLabel", "name")).message()).contains("need a Prometheus");
     }
 
