@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.release;
 
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
 import io.jenkins.plugins.greyrelease.picture.TimelineRecorder;
 import io.jenkins.plugins.greyrelease.release.Release;
@@ -16,6 +17,7 @@ import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.KnownFleet;
 import io.jenkins.plugins.greyrelease.step.NotificationState;
+import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.RegistryTroubles;
 import io.jenkins.plugins.greyrelease.step.RunNotifier;
 import io.jenkins.plugins.greyrelease.step.RunRef;
@@ -67,9 +69,23 @@ final class ReleaseEnvironment implements StepEnvironment {
     CompletableFuture<ReleaseRun> run(StepSpec step) {
         try {
             ReleaseRequest request = ReleaseRequest.of(step, saved.givenArguments());
+            checkNamedClusters();
             return request.run(this, step.takesBlock());
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Preparing a release already reads its clusters, and error messages quote what was read. */
+    private void checkNamedClusters() {
+        if (hasBegunRelease() || saved.clusters().isEmpty()) {
+            return;
+        }
+        List<String> names =
+                fleet().select(saved.clusters()).stream().map(FleetMember::name).toList();
+        List<String> problems = setting.rules().problems(saved.run, saved.namespace, names);
+        if (!problems.isEmpty()) {
+            throw new RefusedException(String.join("\n", problems));
         }
     }
 

@@ -206,7 +206,9 @@ public final class Discovery {
         return args.patch()
                 .flatMap(patch -> patch instanceof PatchArgument.File file
                         ? read(context, file.path()).map(text -> TemplatePatch.read(file.path(), text))
-                        : Optional.of(((PatchArgument.Given) patch).patch()))
+                        : Optional.of(patch)
+                                .filter(PatchArgument.Given.class::isInstance)
+                                .map(given -> ((PatchArgument.Given) given).patch()))
                 .flatMap(patch -> patch.changed().stream().findFirst());
     }
 

@@ -32,16 +32,18 @@ public final class AdvisedPatch {
      * Asks clusters and Prometheus what the app should request. A step that runs again after a restart gets what was
      * found before: the same must be released.
      *
+     * @param clusters of the release, as its arguments name them; those in {@code args} are ignored
      * @return fails with a {@link RefusedException} if nothing is to be released, or too little is known
      */
-    public static CompletableFuture<TemplatePatch> of(StepEnvironment host, CapacityAdviceArgs args) {
+    public static CompletableFuture<TemplatePatch> of(
+            StepEnvironment host, CapacityAdviceArgs args, List<String> clusters) {
         Optional<String> kept = host.kept(KEPT);
         if (kept.isPresent()) {
             List<String> basis =
                     host.kept(KEPT_BASIS).map(text -> List.of(text.split(" "))).orElse(List.of());
             return CompletableFuture.completedFuture(patch(kept.get(), basis));
         }
-        return advised(host, args).thenCompose(advice -> {
+        return advised(host, args, clusters).thenCompose(advice -> {
             CapacityTable.changes(List.of(advice)).forEach(host::log);
             String json = json(advice);
             List<String> basis = advice.basis().sizings();
@@ -55,9 +57,10 @@ public final class AdvisedPatch {
         return new TemplatePatch(TemplatePatch.read("patch", json).json(), Set.copyOf(basis));
     }
 
-    private static CompletableFuture<AppAdvice> advised(StepEnvironment host, CapacityAdviceArgs args) {
+    private static CompletableFuture<AppAdvice> advised(
+            StepEnvironment host, CapacityAdviceArgs args, List<String> clusters) {
         String app = args.app().orElseThrow();
-        return ClusterChoice.running(host.fleet(), args.clusters(), args.namespace(), app)
+        return ClusterChoice.running(host.fleet(), clusters, args.namespace(), app)
                 .thenCompose(members -> CapacityAdviceRun.survey(host, args, status -> {})
                         .of(members, Week.until(host.scheduler().now()), args.zone()))
                 .thenApply(report -> releasable(report, args.namespace() + "/" + app));

@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.capacity.AdvisedPatch;
 import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,13 +21,17 @@ import java.util.concurrent.CompletableFuture;
 public sealed interface PatchArgument {
     String NAME = "patch";
 
-    /** The patch. Fails with a message for the user if there is none. */
-    CompletableFuture<TemplatePatch> read(StepEnvironment host);
+    /**
+     * The patch. Fails with a message for the user if there is none.
+     *
+     * @param clusters of the release, as its arguments name them
+     */
+    CompletableFuture<TemplatePatch> read(StepEnvironment host, List<String> clusters);
 
     /** It is in a file. */
     record File(String path) implements PatchArgument {
         @Override
-        public CompletableFuture<TemplatePatch> read(StepEnvironment host) {
+        public CompletableFuture<TemplatePatch> read(StepEnvironment host, List<String> clusters) {
             return host.readFile(path).thenApply(text -> TemplatePatch.read(path, text));
         }
     }
@@ -34,7 +39,7 @@ public sealed interface PatchArgument {
     /** It was given. */
     record Given(TemplatePatch patch) implements PatchArgument {
         @Override
-        public CompletableFuture<TemplatePatch> read(StepEnvironment host) {
+        public CompletableFuture<TemplatePatch> read(StepEnvironment host, List<String> clusters) {
             return CompletableFuture.completedFuture(patch);
         }
     }
@@ -42,8 +47,8 @@ public sealed interface PatchArgument {
     /** It is what the app should request. */
     record Advised(CapacityAdviceArgs args) implements PatchArgument {
         @Override
-        public CompletableFuture<TemplatePatch> read(StepEnvironment host) {
-            return AdvisedPatch.of(host, args);
+        public CompletableFuture<TemplatePatch> read(StepEnvironment host, List<String> clusters) {
+            return AdvisedPatch.of(host, args, clusters);
         }
     }
 
@@ -55,7 +60,7 @@ public sealed interface PatchArgument {
         if (reader.value(NAME) instanceof Map<?, ?> map && map.get(AdvisedPatch.KEY) instanceof Map<?, ?> advice) {
             Map<String, Object> given = new LinkedHashMap<>();
             advice.forEach((name, value) -> given.put(String.valueOf(name), value));
-            return Optional.of(new Advised(CapacityAdviceArgs.from(given)));
+            return advised(reader, CapacityAdviceArgs.from(given));
         }
         String text = text(reader.value(NAME)).strip();
         boolean inline = text.startsWith("{") || text.contains("\n") || text.contains(": ");
@@ -68,6 +73,18 @@ public sealed interface PatchArgument {
             e.getMessage().lines().forEach(reader::problem);
             return Optional.empty();
         }
+    }
+
+    /** A Jenkinsfile can write this map itself, and the folder's rules are checked only for the release's own app. */
+    private static Optional<PatchArgument> advised(ArgumentReader reader, CapacityAdviceArgs advice) {
+        if (advice.app().isPresent()
+                && advice.app().equals(reader.text("app"))
+                && advice.namespace().equals(reader.text("namespace").orElse("default"))) {
+            return Optional.of(new Advised(advice));
+        }
+        reader.problem(NAME + ": " + AdvisedPatch.KEY + " must apply to the app that is released. Use the step"
+                + " capacityAdvice(apply: 'namespace/app') instead");
+        return Optional.empty();
     }
 
     private static String text(Object value) {

@@ -151,7 +151,8 @@ public sealed interface ReleaseRequest {
 
         private CompletableFuture<Change> patched(StepEnvironment host, Optional<Change> rest) {
             return args.patch()
-                    .map(patch -> patch.read(host).<Change>thenApply(read -> new Change.Patched(rest, read)))
+                    .map(patch ->
+                            patch.read(host, args.clusters()).<Change>thenApply(read -> new Change.Patched(rest, read)))
                     .orElseGet(() -> CompletableFuture.completedFuture(rest.orElseThrow()));
         }
 
