@@ -108,6 +108,11 @@ public interface StepEnvironment {
         return Optional.empty();
     }
 
+    /** Whether the outcome of a release is shown only where its log is. If not, see {@link CheckMessages}. */
+    default boolean isOutcomePrivate() {
+        return false;
+    }
+
     /** Creates ids. */
     Ids ids();
 

@@ -108,11 +108,24 @@ public final class TaskRunner {
         }
         begins.start().whenComplete((end, failure) -> {
             if (failure == null) {
+                shareVerdict(end);
                 outcome.complete(end);
             } else {
                 end(failure);
             }
         });
+    }
+
+    /** Commands and their output may contain secrets, so only the verdicts of the other checks are shared. */
+    private void shareVerdict(StepOutcome end) {
+        if (end.status() == Status.FAILURE && task.isCheck() && !task.runsCommands()) {
+            host.surrounding().ifPresent(release -> release.notes()
+                    .put(CheckMessages.noteFor(end.message()), "")
+                    .exceptionally(failure -> {
+                        host.log("the verdict could not be stored with the release: " + Causes.words(failure));
+                        return null;
+                    }));
+        }
     }
 
     private void end(Throwable failure) {

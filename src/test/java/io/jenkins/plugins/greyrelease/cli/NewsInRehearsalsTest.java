@@ -99,7 +99,11 @@ class NewsInRehearsalsTest {
                 .asString()
                 .startsWith("CHG-1 is 'Failed'")
                 .containsSubsequence(
-                        "cart in a: too slow", "cart rolls back in all clusters", "cart ended: rolled-back", "FAILURE");
+                        "cart in a: the error is in the log of the run",
+                        "cart rolls back in all clusters",
+                        "cart ended: rolled-back",
+                        "FAILURE")
+                .doesNotContain("too slow");
         assertThat(notes(trace, "ops is notified"))
                 .extracting(note -> note.replaceAll("ops is notified, |:.*", ""))
                 .endsWith("batch-done", "failed", "rolling-back", "rolled-back", "ended");

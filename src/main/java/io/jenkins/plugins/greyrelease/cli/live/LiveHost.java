@@ -104,6 +104,11 @@ public class LiveHost implements StepEnvironment {
     }
 
     @Override
+    public boolean isOutcomePrivate() {
+        return true;
+    }
+
+    @Override
     public Fleet fleet() {
         return session.fleet();
     }

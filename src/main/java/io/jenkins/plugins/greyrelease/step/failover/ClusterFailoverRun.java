@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.failover.FailoverScope;
 import io.jenkins.plugins.greyrelease.failover.HoldStarts;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
+import io.jenkins.plugins.greyrelease.step.CheckMessages;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
@@ -87,7 +88,22 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
                 host.keep(SWITCHED, String.join("\n", switched));
             }
         });
-        return switched(block);
+        CompletableFuture<Verdict> shared = block.thenApply(this::withheld);
+        shared.whenComplete((answer, failure) -> {
+            if (shared.isCancelled()) {
+                block.cancel(false);
+            }
+        });
+        return switched(shared);
+    }
+
+    /** The reason goes to the run's page and to the history in the clusters, where credentials are not masked. */
+    private Verdict withheld(Verdict verdict) {
+        if (verdict instanceof Verdict.Rejected rejected) {
+            host.log("the block failed: " + rejected.reason());
+            return new Verdict.Rejected(CheckMessages.WITHHELD);
+        }
+        return verdict;
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.release.RunningVersion;
 import io.jenkins.plugins.greyrelease.release.version.UndoPlan;
+import io.jenkins.plugins.greyrelease.step.CheckMessages;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ public final class ReleaseRun implements ReleaseHooks {
     private final ReleaseNotices notices;
     private final CheckNotes notes;
     private final LastCheck lastCheck;
+    private final CheckMessages messages;
     /** Events that came before {@code start} had returned the release. */
     private final List<ReleaseEvent> early = new ArrayList<>();
 
@@ -64,6 +66,7 @@ public final class ReleaseRun implements ReleaseHooks {
         this.notices = new ReleaseNotices(host.run(), spec, host.newsMemory());
         this.notes = new HostNotes(host);
         this.lastCheck = new LastCheck(host);
+        this.messages = new CheckMessages(notes);
     }
 
     /** A rollback that changes nothing: it only logs the reason and ends with this status. */
@@ -139,7 +142,7 @@ public final class ReleaseRun implements ReleaseHooks {
             synchronized (early) {
                 notices.of(result, host.scheduler().now()).ifPresent(host::tell);
             }
-            return ReleaseOutcomes.of(result, aborted);
+            return ReleaseOutcomes.of(host.isOutcomePrivate() ? messages.restored(result) : result, aborted);
         });
     }
 
@@ -215,7 +218,7 @@ public final class ReleaseRun implements ReleaseHooks {
         CompletableFuture<Verdict> verdict = block.thenApply(given -> {
             Verdict answer = failsOnUnstable && given instanceof Verdict.Marked marked
                     ? new Verdict.Rejected(marked.mark().describe())
-                    : given;
+                    : messages.withheld(given);
             aborted |= answer instanceof Verdict.Aborted;
             lastCheck.end(answer);
             return answer;
@@ -230,14 +233,15 @@ public final class ReleaseRun implements ReleaseHooks {
 
     @Override
     public void event(ReleaseEvent event) {
+        ReleaseEvent logged = messages.restored(event);
         if (event.kind() != ReleaseEvent.Kind.APPROVAL) {
             // the approval has logged this itself
-            host.log(event);
+            host.log(logged);
         }
         if (event.kind() == ReleaseEvent.Kind.RESUMED && event.cluster().isEmpty()) {
             lastCheck.forgetFailure();
         }
-        host.event(event);
+        host.event(logged);
         synchronized (early) {
             if (release == null) {
                 early.add(event);
