@@ -40,7 +40,7 @@ public final class SimulatedBuilder {
         if (!output.contains("push-by-digest=true")) {
             return ContainerWork.DONE;
         }
-        ImageRef target = ImageRef.of(output.replaceFirst(".*?,name=", "").replaceFirst(",.*", ""));
+        ImageRef target = ImageRef.of(output.replaceFirst(".*?,name=", "").replaceFirst("(?s),.*", ""));
         Optional<StandInRegistry> registry = registries.apply(target.registry());
         if (registry.isEmpty()) {
             return ContainerWork.fails(
