@@ -45,6 +45,10 @@ record JobReader(BuildsSpec where) {
         Optional<ContainerStateTerminated> ended = newest.flatMap(JobReader::terminated);
         String pod = newest.map(each -> each.getMetadata().getName()).orElse("");
         if (condition(job, "Complete").isPresent()) {
+            if (newest.isPresent() && ended.isEmpty()) {
+                // The watch of pods lags behind that of the Job, and the digest is in the pod's last status.
+                return new Runs(pod);
+            }
             return new Succeeded(
                     pod,
                     ended.map(ContainerStateTerminated::getMessage).orElse("").strip());

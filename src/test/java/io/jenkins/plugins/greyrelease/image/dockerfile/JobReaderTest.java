@@ -78,6 +78,12 @@ class JobReaderTest {
     }
 
     @Test
+    void aCompleteJobRunsUntilTheLastStatusOfItsPodArrives() {
+        assertThat(reader.read(job("Complete", "x"), List.of(pod(running(), null)), List.of()))
+                .isEqualTo(new Runs("pod"));
+    }
+
+    @Test
     void theCauseOfAFailureIsSaid() {
         assertThat(failure("BackoffLimitExceeded", pod(ended(1, "Error", null), null)))
                 .contains("exit code 1; its last lines say why");
