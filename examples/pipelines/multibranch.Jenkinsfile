@@ -27,7 +27,7 @@ pipeline {
             image: env.IMAGE,
             clusters: ['gd9-a', 'gd9-b', 'nh-a'],
             batches: [1, '50%', 'rest']) {
-          node {
+          node('') { // any agent; Declarative requires a label
             sh "./smoke-test.sh --cluster ${env.GREY_CLUSTER}"
           }
         }

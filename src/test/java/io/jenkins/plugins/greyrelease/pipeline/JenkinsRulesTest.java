@@ -238,6 +238,10 @@ class JenkinsRulesTest {
                         "MV InvalidParameterType",
                         staged("steps { retry(2) { echo message: 5 } }"),
                         "echo: 'message' must be a text in quotes, got 5"),
+                Arguments.of(
+                        "MV MissingRequiredStepParameter",
+                        staged("steps { node { echo 'x' } }"),
+                        "node: a Declarative Pipeline requires the parameter 'label'"),
                 Arguments.of("MP BareDollarCurly", staged("steps { echo ${X} }"), "must stand in double quotes"),
                 Arguments.of(
                         "MV MissingAgentParameter",

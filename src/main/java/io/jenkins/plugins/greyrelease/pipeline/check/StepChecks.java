@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.Symbols;
 import io.jenkins.plugins.greyrelease.runtime.ProcessNames;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,6 +42,9 @@ final class StepChecks extends CodeVisitorSupport {
             "call",
             "inject",
             "sort");
+
+    /** The parameter of a step's constructor, which only a scripted pipeline may leave out. */
+    private static final Map<String, String> REQUIRED_IN_DECLARATIVE = Map.of("node", "label", "ws", "dir");
 
     private final StepRegistry steps;
     private final Set<String> declared;
@@ -82,6 +86,14 @@ final class StepChecks extends CodeVisitorSupport {
             }
             if (steps.assumes() && call.getNodeMetaData(Directives.STEP) != null) {
                 literals(call, spec.get());
+                if (REQUIRED_IN_DECLARATIVE.containsKey(name)
+                        && SyntaxTrees.plainArguments(call).isEmpty()) {
+                    problems.add(
+                            call,
+                            name + ": a Declarative Pipeline requires the parameter '"
+                                    + REQUIRED_IN_DECLARATIVE.get(name) + "'. For the default, write " + name
+                                    + "('') { … }");
+                }
                 StepCatalog.named(name)
                         .flatMap(step -> DeclarativeArguments.problem(step, call))
                         .ifPresent(problem -> problems.add(call, name + ": " + problem));
