@@ -1,7 +1,7 @@
-// After a release all pods reload their settings. Needs the permission Grey Release / Exec
+// After a release, shows the DNS settings of all pods. Needs the permission Grey Release / Exec
 canaryBatch(app: 'cart', namespace: 'shop', image: 'harbor.test.example/shop/cart:2.0', clusters: ['gd9-a', 'gd9-b'],
     batches: [1, 'rest']) {
   node { sh './smoke-test.sh' }
 }
-def done = podExec(app: 'cart', namespace: 'shop', clusters: ['gd9-a', 'gd9-b'], command: 'kill -HUP 1')
-echo "${done.pods} pods have reloaded their settings"
+def done = podExec(app: 'cart', namespace: 'shop', clusters: ['gd9-a', 'gd9-b'], command: 'cat /etc/resolv.conf')
+echo "${done.pods} pods ran the command"
