@@ -135,7 +135,7 @@ final class CommandStream implements WebSocket.Listener {
                     case 400 -> "there is no such container, or it does not run";
                     default ->
                         "the server answered " + code + " and opened no WebSocket. A proxy in front of the API server"
-                                + " has to pass WebSockets on; simulated clusters run no commands";
+                                + " has to pass WebSockets on";
                 };
         return line.answers().refusal(call, code, words);
     }

@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.LogSource;
 import io.jenkins.plugins.greyrelease.kube.Patch;
+import io.jenkins.plugins.greyrelease.kube.PodCommand;
 import io.jenkins.plugins.greyrelease.kube.SelectorText;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
@@ -19,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -102,6 +104,9 @@ final class ApiHandler implements HttpHandler {
             } else if (exchange.getRequestMethod().equals("GET")
                     && at.get().subresource().equals("log")) {
                 log(at.get(), query, reply);
+            } else if (exchange.getRequestMethod().equals("GET")
+                    && at.get().subresource().equals("exec")) {
+                exec(at.get(), query, reply);
             } else {
                 CompletableFuture<JsonNode> answer = call(exchange, at.get(), query, body);
                 boolean reads = exchange.getRequestMethod().equals("GET");
@@ -191,11 +196,34 @@ final class ApiHandler implements HttpHandler {
         });
     }
 
+    /** A simulated container runs no programs, so only the pod and the container matter. */
+    private void exec(ApiPath at, ListQuery query, ServedReply reply) {
+        String container = query.text("container");
+        if (container == null || query.text("command") == null) {
+            throw new IllegalArgumentException("container and command are required");
+        }
+        PodCommand command =
+                new PodCommand(at.namespace(), at.name(), container, List.of(query.text("command")), 0, LONGEST_WATCH);
+        respond(
+                inTime(() -> cluster.exec(command).thenApply(result -> WireTexts.success())),
+                reply,
+                success -> CommandSocket.sendSuccess(reply));
+    }
+
     private void answer(CompletableFuture<JsonNode> call, String method, ServedReply reply) {
+        respond(call, reply, result -> reply.send(method.equals("POST") ? 201 : 200, result));
+    }
+
+    /** Sends the result of a successful call. */
+    private interface ResultSender {
+        void send(JsonNode result) throws IOException;
+    }
+
+    private void respond(CompletableFuture<JsonNode> call, ServedReply reply, ResultSender sender) {
         call.whenComplete((result, failure) -> served.writing().execute(() -> {
             try {
                 if (failure == null) {
-                    reply.send(method.equals("POST") ? 201 : 200, result);
+                    sender.send(result);
                 } else if (Causes.of(failure) instanceof KubeException refusal) {
                     reply.refuse(refusal);
                 } else {

@@ -37,6 +37,13 @@ final class ServedReply {
         send(failure.status(), WireTexts.failure(failure));
     }
 
+    /** Redirects the request to another URL. */
+    void redirect(String url) throws IOException {
+        exchange.getResponseHeaders().set("Location", url);
+        exchange.sendResponseHeaders(307, -1);
+        exchange.close();
+    }
+
     /** Begins an answer of many lines. */
     void begin() throws IOException {
         exchange.getResponseHeaders().set("Content-Type", JSON);

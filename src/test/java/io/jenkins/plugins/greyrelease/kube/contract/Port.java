@@ -34,7 +34,7 @@ interface Port {
     /** Makes bookmarks come soon. */
     void hastenBookmarks();
 
-    /** Whether commands reach containers; a simulated cluster behind HTTP has no way there. */
+    /** Whether commands reach containers. */
     default boolean reachesContainers() {
         return true;
     }

@@ -39,11 +39,6 @@ class ServedContractTest extends ClusterContract {
     }
 
     @Override
-    public boolean reachesContainers() {
-        return false;
-    }
-
-    @Override
     public void forgetThePast() {
         served.inside(() -> simulated.server().compact());
     }
