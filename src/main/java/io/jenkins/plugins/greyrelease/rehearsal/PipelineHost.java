@@ -16,6 +16,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.InputGate;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
+import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
 import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.AssumedImages;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.ImageTags;
@@ -54,6 +55,7 @@ final class PipelineHost extends StepHost {
     /** What a rehearsal is called as a run. */
     static final String RUN = "rehearsal";
 
+    private static final String MAVEN_SCANNER_REPORT = "target/sonar/report-task.txt";
     private static final Map<String, String> CHECKOUT = Map.of(
             ".git/config", "[remote \"origin\"]\n  url = https://gitlab.rehearsal/group/project.git\n",
             ".git/HEAD", "0123456789abcdef0123456789abcdef01234567\n");
@@ -140,9 +142,25 @@ final class PipelineHost extends StepHost {
     /** A Jenkins has a checkout; what is rehearsed may be a folder without one, or inside of it. */
     @Override
     public CompletableFuture<String> readFile(String path) {
+        if (step().equals(StepCatalog.SONAR_GATE) && hasScannerReport(path)) {
+            // The simulated SonarQube knows nothing about the task and the project of a real report.
+            return CompletableFuture.completedFuture("ceTaskId=rehearsed");
+        }
         return super.readFile(path)
                 .exceptionallyCompose(missing ->
                         CHECKOUT.containsKey(path) ? assumed(path) : CompletableFuture.failedFuture(missing));
+    }
+
+    private boolean hasScannerReport(String path) {
+        WrittenFile file = new WrittenFile(context(), path);
+        if (path.equals(MAVEN_SCANNER_REPORT) && file.isUnknown()) {
+            file.assume("the scanner has sent an analysis");
+            return true;
+        }
+        return context()
+                .build()
+                .workspace()
+                .exists(Workspace.resolve(context().scope().directory(), path));
     }
 
     private CompletableFuture<String> assumed(String path) {

@@ -26,6 +26,7 @@ import io.jenkins.plugins.greyrelease.step.StepTask;
 import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceArgs;
+import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardArgs;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import io.jenkins.plugins.greyrelease.step.image.HarborSyncArgs;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
@@ -66,7 +67,15 @@ public final class Discovery {
             List<String> clusters,
             List<NodeMaintenanceArgs> drained,
             List<ClusterFailoverArgs> moved,
-            List<String> brought) {}
+            List<String> brought) {
+
+        /** The namespace for objects of manifests that name none: the one in which the releases look for them. */
+        public String namespace() {
+            List<String> all =
+                    demands.stream().map(ExpectedRelease::namespace).distinct().toList();
+            return all.size() == 1 ? all.get(0) : "default";
+        }
+    }
 
     /**
      * One run of it.
@@ -102,7 +111,7 @@ public final class Discovery {
         if (demands.isEmpty()) {
             // a step that looks at all apps needs one to look at
             tasks.stream()
-                    .filter(CapacityAdviceArgs.class::isInstance)
+                    .filter(task -> task instanceof CapacityAdviceArgs || task instanceof PdbGuardArgs)
                     .forEach(task -> demands.add(running(task, "web")));
         }
         return new Found(

@@ -103,7 +103,7 @@ public final class StandInSonar {
         this.scheduler = scheduler;
     }
 
-    /** It knows every project that it is asked for, each of them good. */
+    /** It knows every project and task that it is asked for, each of them good. */
     public synchronized StandInSonar obliging() {
         obliging = true;
         return this;
@@ -222,6 +222,11 @@ public final class StandInSonar {
     }
 
     private HttpReply task(String id) {
+        if (obliging && !id.isEmpty()) {
+            // No scanner sends its analysis here, so the task of any report is accepted.
+            tasks.putIfAbsent(
+                    id, new Analysed("project", "", "", scheduler.now(), Ce.TaskStatus.SUCCESS, gate(Status.OK)));
+        }
         return tasks.containsKey(id)
                 ? message(Ce.TaskResponse.newBuilder().setTask(shown(id)).build())
                 : refusal(404, "No activity found for task '" + id + "'");
