@@ -11,15 +11,18 @@ import io.jenkins.plugins.greyrelease.rehearsal.RandomRehearsal;
 import io.jenkins.plugins.greyrelease.rehearsal.Rehearsal;
 import io.jenkins.plugins.greyrelease.rehearsal.RehearsalProgress;
 import io.jenkins.plugins.greyrelease.rehearsal.RehearsalResult;
+import io.jenkins.plugins.greyrelease.rehearsal.WriteLog;
 import io.jenkins.plugins.greyrelease.rehearsal.report.Report;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.TraceJson;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.TraceText;
 import io.jenkins.plugins.greyrelease.release.fleet.ReleaseEngine;
+import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -57,6 +60,14 @@ final class RehearseCommand implements Callable<Integer> {
     @Option(names = "--trace", paramLabel = "FILE", description = "Writes every event, one a line, to compare runs.")
     private Path trace;
 
+    @Option(
+            names = "--writes",
+            paramLabel = "FILE",
+            description =
+                    "Logs each write of the Jenkinsfile to a cluster as a line of JSON, with the object before and"
+                            + " after it.")
+    private Path writes;
+
     @Option(names = "--json", description = "Prints everything that happened as JSON, and progress to stderr.")
     private boolean json;
 
@@ -64,6 +75,7 @@ final class RehearseCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         TextFiles.mustBeWritable(report);
         TextFiles.mustBeWritable(trace);
+        TextFiles.mustBeWritable(writes);
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter said = json ? spec.commandLine().getErr() : out;
         boolean live = !json && Consoles.attended() && System.getenv("NO_COLOR") == null;
@@ -72,7 +84,7 @@ final class RehearseCommand implements Callable<Integer> {
                 () -> fleet, () -> registries, scheduler, ids, ExtensionJars.installed(), "grey-rehearse");
         RehearsalResult result = input.drawn().isPresent()
                 ? RandomRehearsal.run(input.drawn().getAsLong(), input.drawsTraffic(), engine, progress)
-                : Rehearsal.run(input.options(said), engine, progress);
+                : Rehearsal.run(input.options(said), engine, progress, writeLog());
         if (progress instanceof LiveProgress shown) {
             shown.end();
         }
@@ -86,6 +98,10 @@ final class RehearseCommand implements Callable<Integer> {
         }
         new RehearsalSummary(said).print(result, report);
         return exitCode(result);
+    }
+
+    private Consumer<SimulatedFleet> writeLog() throws IOException {
+        return writes == null ? clusters -> {} : new WriteLog(writes)::observe;
     }
 
     /** See {@link ExitCodes}. */

@@ -1,17 +1,12 @@
 package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.autoscaler.AutoscaleConfig;
-import io.jenkins.plugins.greyrelease.cli.option.LibraryFolders;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.cli.option.VoteOptions;
-import io.jenkins.plugins.greyrelease.cli.pipeline.ShellSyntax;
 import io.jenkins.plugins.greyrelease.cli.pipeline.TerminalInputGate;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetReader;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
-import io.jenkins.plugins.greyrelease.pipeline.PipelineOptions;
 import io.jenkins.plugins.greyrelease.pipeline.spi.InputGate;
-import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
-import io.jenkins.plugins.greyrelease.rehearsal.RehearsalFile;
 import io.jenkins.plugins.greyrelease.rehearsal.RehearsalOptions;
 import io.jenkins.plugins.greyrelease.rehearsal.WhenPaused;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.LoadFile;
@@ -23,7 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -61,7 +55,6 @@ final class RehearseInput {
         }
     }
 
-    private static final String ANSWERS = "rehearsal.yaml";
     private static final Set<String> OF_A_PIPELINE = Set.of(
             "--manifests",
             "--fleet",
@@ -74,6 +67,7 @@ final class RehearseInput {
             "--rehearsal",
             "--library",
             "--param",
+            "--writes",
             "--when-paused");
 
     @Spec(Spec.Target.MIXEE)
@@ -151,22 +145,9 @@ final class RehearseInput {
                     + " open), resume (once), rollback or ask (default: ${DEFAULT-VALUE}).")
     private Paused whenPaused;
 
-    @Option(
-            names = "--rehearsal",
-            paramLabel = "FILE",
-            description = "Answers for what cannot be simulated (default: " + ANSWERS + " beside the Jenkinsfile).")
-    private Path answers;
+    @Mixin
+    private PipelineSurroundings surroundings = new PipelineSurroundings();
 
-    @Option(
-            names = "--library",
-            paramLabel = "[NAME=]DIR",
-            description = "A shared library with vars and src; its name is the directory's if none is given.")
-    private List<String> libraries = List.of();
-
-    @Option(names = "--param", paramLabel = "NAME=VALUE", description = "A build parameter.")
-    private Map<String, String> parameters = Map.of();
-
-    private final ShellSyntax shells = new ShellSyntax();
     private TerminalInputGate asking;
 
     /**
@@ -218,8 +199,6 @@ final class RehearseInput {
         if (manifests != null && !Files.exists(manifests)) {
             throw new NoSuchFileException(manifests.toString());
         }
-        Optional<RehearsalFile> known = answers();
-        Map<String, Path> folders = LibraryFolders.of(libraries);
         return new RehearsalOptions(
                 jenkinsfile.toString(),
                 text,
@@ -234,43 +213,8 @@ final class RehearseInput {
                 gate(said),
                 votes.voters(),
                 whenPaused(said),
-                () -> surroundings(known, folders),
+                surroundings.of(jenkinsfile),
                 replay());
-    }
-
-    private PipelineOptions surroundings(Optional<RehearsalFile> said, Map<String, Path> folders) {
-        PipelineOptions plain = PipelineOptions.defaults().workspace(files());
-        // what the command line says goes before the file
-        PipelineOptions own = plain.parameters(parameters);
-        PipelineOptions answered = said.map(file -> file.applyTo(own)).orElse(own);
-        PipelineOptions options = answered.answers(shells.after(answered.answers()));
-        for (Map.Entry<String, Path> library : folders.entrySet()) {
-            options = options.library(library.getKey(), library.getValue());
-        }
-        return options;
-    }
-
-    /**
-     * The repository that the Jenkinsfile is in, as Jenkins checks it out; then its folder, and the one of the command
-     * unless it is outside of that repository.
-     */
-    private Workspace files() {
-        Path beside = jenkinsfile.toAbsolutePath().normalize().getParent();
-        Path root = beside;
-        while (root != null && !Files.exists(root.resolve(".git"))) {
-            root = root.getParent();
-        }
-        Path here = Path.of("");
-        if (root == null) {
-            return Workspace.part(beside, List.of(beside, here));
-        }
-        return Workspace.over(root, here.toAbsolutePath().startsWith(root) ? List.of(beside, here) : List.of(beside));
-    }
-
-    private Optional<RehearsalFile> answers() throws IOException {
-        Path beside = jenkinsfile.resolveSibling(ANSWERS);
-        Path file = answers != null ? answers : Files.exists(beside) ? beside : null;
-        return file == null ? Optional.empty() : Optional.of(RehearsalFile.read(TextFiles.read(file), file.toString()));
     }
 
     private InputGate gate(PrintWriter said) {
@@ -306,9 +250,7 @@ final class RehearseInput {
         faults.forEach(fault -> add(words, "--fault", fault));
         add(words, "--load", load);
         add(words, "--autoscale", autoscale);
-        add(words, "--rehearsal", answers);
-        libraries.forEach(library -> add(words, "--library", library));
-        parameters.forEach((name, value) -> add(words, "--param", name + "=" + value));
+        surroundings.replay((option, value) -> add(words, option, value));
         if (approve == Approve.NEVER) {
             add(words, "--approve", "never");
         }

@@ -6,9 +6,13 @@ import io.jenkins.plugins.greyrelease.kube.fleet.FleetReader;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
 import io.jenkins.plugins.greyrelease.rehearsal.StandaloneClusters;
+import io.jenkins.plugins.greyrelease.rehearsal.WriteLog;
+import io.jenkins.plugins.greyrelease.rehearsal.scene.Discovery;
+import io.jenkins.plugins.greyrelease.rehearsal.scene.LikelyAnswers;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
+import io.jenkins.plugins.greyrelease.simulator.registry.HttpSite;
 import io.jenkins.plugins.greyrelease.simulator.serve.ServedFleet;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -22,9 +26,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -40,6 +47,7 @@ import picocli.CommandLine.Spec;
                     + " prints a kubeconfig with a context for each.",
             "",
             "  grey simulate fleet.yaml --manifests deploy/ --kubeconfig sim.yaml",
+            "  grey simulate fleet.yaml --jenkinsfile Jenkinsfile --services --writes writes.jsonl",
             "  grey simulate fleet.yaml --app shop/cart --port 8001 --token secret",
             "  grey simulate fleet.yaml --app shop/cart --new-image '*/cart:2.0' --fault broken-image:never-ready"
         })
@@ -67,6 +75,30 @@ final class SimulateCommand implements Callable<Integer> {
             description = "An app to make up: ten pods, a Service and a disruption budget. May be given several times;"
                     + " not with --manifests.")
     private List<String> apps = List.of();
+
+    @Option(
+            names = "--jenkinsfile",
+            paramLabel = "FILE",
+            description =
+                    "Prepares the apps, routes, nodes and images that a rehearsal of this Jenkinsfile starts with."
+                            + " The Jenkinsfile itself changes nothing. Not with --app.")
+    private Path jenkinsfile;
+
+    @Mixin
+    private PipelineSurroundings surroundings = new PipelineSurroundings();
+
+    @Option(
+            names = "--services",
+            description = "Also serves the fleet's registries, Jira, SonarQube, GitLab, CMDB and sources of metrics,"
+                    + " each at its URL if that is http://127.0.0.1:PORT. They require no credentials.")
+    private boolean services;
+
+    @Option(
+            names = "--writes",
+            paramLabel = "FILE",
+            description = "Logs each write of a client to a cluster as a line of JSON, with the object before and after"
+                    + " it.")
+    private Path writes;
 
     @Option(names = "--port", paramLabel = "N", defaultValue = "0", description = "Default: one that is free.")
     private int port;
@@ -107,13 +139,18 @@ final class SimulateCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         check();
         TextFiles.mustBeWritable(kubeconfig);
+        TextFiles.mustBeWritable(writes);
         FleetSpec clusters = FleetReader.read(fleet.toString(), TextFiles.read(fleet));
         PrintWriter err = spec.commandLine().getErr();
         String secret = token == null ? new RandomIds().next(TOKEN_LENGTH) : token;
         try (LiveScheduler live = new LiveScheduler(2, failure -> told(err, failure))) {
             // whatever looks at the clusters counts ages by the clock of this machine
             VirtualTime time = new VirtualTime(live.now().minus(AGE));
-            StandaloneClusters simulation = new StandaloneClusters(clusters, loaded(), apps, time, seed);
+            StandaloneClusters simulation = simulation(clusters, time);
+            List<HttpSite> sites = services ? simulation.createServices() : List.of();
+            if (writes != null) {
+                new WriteLog(writes).observe(simulation.fleet());
+            }
             time.advance(AGE.minus(time.elapsed()));
             // Also make up for the real time that the setup took.
             Duration behind = Duration.between(time.now(), live.now());
@@ -121,6 +158,9 @@ final class SimulateCommand implements Callable<Integer> {
             simulation.remarks().forEach(err::println);
             simulation.start(faults, newImages, err::println);
             try (ServedFleet served = serve(simulation, time, live, new ServedFleet.Options(port, secret, pace))) {
+                for (HttpSite site : sites) {
+                    serve(served, site);
+                }
                 say(served, clusters);
                 untilStopped(served);
             }
@@ -139,6 +179,13 @@ final class SimulateCommand implements Callable<Integer> {
         if (!apps.isEmpty() && !manifests.isEmpty()) {
             wrong.add("--app and --manifests do not go together");
         }
+        if (!apps.isEmpty() && jenkinsfile != null) {
+            wrong.add("--app and --jenkinsfile cannot be combined");
+        }
+        Stream.of("--rehearsal", "--library", "--param")
+                .filter(option -> jenkinsfile == null
+                        && spec.commandLine().getParseResult().hasMatchedOption(option))
+                .forEach(option -> wrong.add(option + " requires --jenkinsfile"));
         apps.stream()
                 .filter(app -> !app.matches("[a-z0-9-]{1,63}/[a-z0-9.-]{1,63}"))
                 .forEach(app -> wrong.add("--app: '" + app + "' is not NAMESPACE/NAME"));
@@ -147,13 +194,40 @@ final class SimulateCommand implements Callable<Integer> {
         }
     }
 
-    private Manifests loaded() throws IOException {
+    private StandaloneClusters simulation(FleetSpec clusters, VirtualTime time) throws IOException {
+        if (jenkinsfile == null) {
+            return new StandaloneClusters(clusters, loaded("default"), apps, time, seed);
+        }
+        String text = TextFiles.script(jenkinsfile, spec.commandLine().getErr());
+        Discovery.Found found = LikelyAnswers.of(text, jenkinsfile.toString(), surroundings.of(jenkinsfile))
+                .found();
+        Optional<Manifests> given = manifests.isEmpty() ? Optional.empty() : Optional.of(loaded(found.namespace()));
+        return new StandaloneClusters(clusters, given, found, time, seed);
+    }
+
+    private void serve(ServedFleet served, HttpSite site) throws IOException {
+        try {
+            boolean isServed = served.serve(site);
+            spec.commandLine()
+                    .getErr()
+                    .println(site.name() + ": "
+                            + (isServed ? site.url() : "not served, because its URL is not http://127.0.0.1:PORT"));
+        } catch (BindException e) {
+            FileSystemException plain = new FileSystemException("cannot serve " + site.name() + " at " + site.url()
+                    + ": " + e.getMessage() + ". Give it a free port of its own in " + fleet + ".");
+            plain.initCause(e);
+            throw plain;
+        }
+    }
+
+    /** @param namespace for objects that name none */
+    private Manifests loaded(String namespace) throws IOException {
         List<Manifests> all = new ArrayList<>();
         for (Path path : manifests) {
             if (!Files.exists(path)) {
                 throw new NoSuchFileException(path.toString());
             }
-            all.add(Manifests.load(path, "default"));
+            all.add(Manifests.load(path, namespace));
         }
         return new Manifests(
                 all.stream().flatMap(each -> each.objects().stream()).toList(),

@@ -36,6 +36,7 @@ import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.simulator.OffsetScheduler;
 import io.jenkins.plugins.greyrelease.simulator.SeededIds;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
+import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultPlan;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultSpec;
@@ -50,6 +51,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,7 +90,7 @@ public final class Rehearsal {
         Discovery.Found found = likely.found();
         demands = found.demands();
         SplittableRandom random = new SplittableRandom(options.seed());
-        Optional<Manifests> manifests = options.manifests().map(path -> Manifests.load(path, namespace()));
+        Optional<Manifests> manifests = options.manifests().map(path -> Manifests.load(path, found.namespace()));
         setup = ClusterSetup.set(options.fleet(), manifests, found, time, random);
         recorder = new RunRecorder(
                 time, new SimulationRecorder(options.name(), options.seed(), options.replay(), time.now()), progress);
@@ -151,19 +153,23 @@ public final class Rehearsal {
      * @throws io.jenkins.plugins.greyrelease.manifest.ManifestException for manifests that cannot be used
      */
     public static RehearsalResult run(RehearsalOptions options, EngineFactory engine, RehearsalProgress progress) {
-        return new Rehearsal(options, engine, progress).play();
+        return run(options, engine, progress, clusters -> {});
+    }
+
+    /** Rehearses, and passes the clusters to an observer before the pipeline starts. */
+    public static RehearsalResult run(
+            RehearsalOptions options,
+            EngineFactory engine,
+            RehearsalProgress progress,
+            Consumer<SimulatedFleet> observer) {
+        Rehearsal rehearsal = new Rehearsal(options, engine, progress);
+        observer.accept(rehearsal.setup.fleet());
+        return rehearsal.play();
     }
 
     /** The pods of a namespace in all clusters; null: of all namespaces. */
     private PipelineOptions surroundings() {
         return options.surroundings().get().contrary(contrary);
-    }
-
-    /** Objects of manifests that name no namespace are put where the releases look for them. */
-    private String namespace() {
-        List<String> all =
-                demands.stream().map(ExpectedRelease::namespace).distinct().toList();
-        return all.size() == 1 ? all.get(0) : "default";
     }
 
     private RehearsalResult play() {

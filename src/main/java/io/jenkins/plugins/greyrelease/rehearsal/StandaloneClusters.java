@@ -10,12 +10,14 @@ import io.jenkins.plugins.greyrelease.rehearsal.scene.ClusterSetup;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.Discovery;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.ExpectedRelease;
 import io.jenkins.plugins.greyrelease.simulator.OffsetScheduler;
+import io.jenkins.plugins.greyrelease.simulator.SeededIds;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultPlan;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultSpec;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultSyntax;
+import io.jenkins.plugins.greyrelease.simulator.registry.HttpSite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,9 @@ import java.util.function.Consumer;
  */
 public final class StandaloneClusters {
     private final VirtualTime time;
+    private final FleetSpec spec;
+    private final Discovery.Found found;
+    private final long seed;
     private final ClusterSetup setup;
 
     /**
@@ -40,16 +45,37 @@ public final class StandaloneClusters {
      * @throws io.jenkins.plugins.greyrelease.manifest.ManifestException if a cluster refuses an object
      */
     public StandaloneClusters(FleetSpec fleet, Manifests manifests, List<String> apps, VirtualTime time, long seed) {
-        this.time = time;
-        List<ExpectedRelease> demands =
-                apps.stream().map(StandaloneClusters::madeUp).toList();
-        Optional<Manifests> given = apps.isEmpty() ? Optional.of(manifests) : Optional.empty();
-        setup = ClusterSetup.set(
-                Optional.of(fleet),
-                given,
-                new Discovery.Found(demands, List.of(), List.of(), List.of(), List.of()),
+        this(
+                fleet,
+                apps.isEmpty() ? Optional.of(manifests) : Optional.empty(),
+                new Discovery.Found(
+                        apps.stream().map(StandaloneClusters::madeUp).toList(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of()),
                 time,
-                new SplittableRandom(seed));
+                seed);
+    }
+
+    /**
+     * Builds the clusters as the rehearsal of a Jenkinsfile does.
+     *
+     * @param manifests empty: the apps that the Jenkinsfile names are generated
+     * @param found what the Jenkinsfile needs
+     */
+    public StandaloneClusters(
+            FleetSpec fleet, Optional<Manifests> manifests, Discovery.Found found, VirtualTime time, long seed) {
+        this.time = time;
+        this.spec = fleet;
+        this.found = found;
+        this.seed = seed;
+        setup = ClusterSetup.set(Optional.of(fleet), manifests, found, time, new SplittableRandom(seed));
+    }
+
+    /** Creates the registries and services that the fleet configures. Call it at most once. */
+    public List<HttpSite> createServices() {
+        return StandaloneServices.create(spec, fleet(), found, time, new SeededIds(new SplittableRandom(seed)));
     }
 
     /** The clusters. */

@@ -15,14 +15,18 @@ import io.jenkins.plugins.greyrelease.kube.client.KubernetesFleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetReader;
 import io.jenkins.plugins.greyrelease.runtime.LastResort;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +83,77 @@ class SimulateCommandTest {
         command.interrupt();
         assertThat(code.get(LastResort.MINUTES, TimeUnit.MINUTES)).isEqualTo(ExitCodes.OK);
         assertThat(Files.getPosixFilePermissions(kubeconfig)).hasSize(2);
+    }
+
+    @Test
+    void aJenkinsfileRunsOnItsSimulatedClustersAndServicesAndItsWritesAreLogged() throws Exception {
+        Shell shell = new Shell(dir);
+        String fleet = shell.file(
+                "fleet.yaml",
+                "clusters: [{name: a, context: a}]\njira: {url: 'http://127.0.0.1:" + freePort()
+                        + "'}\ngitlab: {url: 'https://gitlab.example'}\n");
+        String jenkinsfile = shell.file("Jenkinsfile", """
+                jiraChange issue: 'CHG-1', require: ['Approved']
+                hpaPolicy app: 'cart', namespace: 'shop', min: 5, max: 40, cpu: '60%'
+                echo "ran in ${podExec(app: 'cart', namespace: 'shop', command: 'true').pods} pods"
+                """);
+        String kubeconfig = shell.path("sim.yaml").toString();
+        Said said = new Said("serving until Ctrl-C");
+        String[] simulate = {
+            "simulate",
+            fleet,
+            "--jenkinsfile",
+            jenkinsfile,
+            "--services",
+            "--kubeconfig",
+            kubeconfig,
+            "--writes",
+            shell.path("served.jsonl").toString()
+        };
+        Thread command = new Thread(() -> Grey.run(new PrintWriter(said), new PrintWriter(said), simulate));
+        command.start();
+        try {
+            said.awaited.get(LastResort.MINUTES, TimeUnit.MINUTES);
+            assertThat(shell.grey("run", jenkinsfile, "--fleet", fleet, "--kubeconfig", kubeconfig, "--yes"))
+                    .as(shell.err())
+                    .isEqualTo(ExitCodes.OK);
+            assertThat(shell.out() + shell.err()).contains("ran in 10 pods");
+            assertThat(said.toString()).contains("gitlab: not served");
+        } finally {
+            command.interrupt();
+            command.join();
+        }
+
+        shell.rehearse(
+                jenkinsfile,
+                "--fleet",
+                fleet,
+                "--writes",
+                shell.path("rehearsed.jsonl").toString());
+        for (String log : List.of("served.jsonl", "rehearsed.jsonl")) {
+            assertThat(shell.read(log).lines().filter(line -> line.contains("\"maxReplicas\":40")))
+                    .singleElement(InstanceOfAssertFactories.STRING)
+                    .startsWith("{\"cluster\":\"a\",\"kind\":\"HorizontalPodAutoscaler\",\"namespace\":\"shop\","
+                            + "\"name\":\"cart\",\"before\":null");
+            assertThat(shell.read(log)).doesNotContain("\"kind\":\"Pod\"");
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return probe.getLocalPort();
+        }
+    }
+
+    @Test
+    void optionsOfAJenkinsfileAreRejectedWithoutOne() {
+        Shell shell = new Shell(dir);
+
+        assertThat(shell.grey("simulate", FLEET, "--param", "A=1")).isEqualTo(ExitCodes.BAD_INPUT);
+        assertThat(shell.err()).contains("--param requires --jenkinsfile");
+        assertThat(shell.grey("simulate", FLEET, "--jenkinsfile", "Jenkinsfile", "--app", "shop/cart"))
+                .isEqualTo(ExitCodes.BAD_INPUT);
+        assertThat(shell.err()).contains("--app and --jenkinsfile cannot be combined");
     }
 
     @Test

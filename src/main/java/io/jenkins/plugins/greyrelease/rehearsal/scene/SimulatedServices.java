@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.jira.Jira;
 import io.jenkins.plugins.greyrelease.jira.Tickets;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.MetricsSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.NotifySpec;
 import io.jenkins.plugins.greyrelease.notify.Destination;
 import io.jenkins.plugins.greyrelease.notify.LinkStore;
@@ -19,7 +20,9 @@ import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultSpec;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultTarget;
+import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
+import io.jenkins.plugins.greyrelease.simulator.registry.HttpSite;
 import io.jenkins.plugins.greyrelease.simulator.service.FakeNetwork;
 import io.jenkins.plugins.greyrelease.simulator.service.MonitoredPods;
 import io.jenkins.plugins.greyrelease.simulator.service.StandInGitLab;
@@ -33,6 +36,7 @@ import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.RunNotifier;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,7 +91,7 @@ public final class SimulatedServices implements FaultTarget {
                 .with(SONARQUBE, sonar::handle)
                 .with(JIRA, jira::handle)
                 .with(GITLAB, gitlab::handle)
-                .with(CMDB, call -> HttpReply.of(200, "application/json", NO_LABELS.getBytes(StandardCharsets.UTF_8)))
+                .with(CMDB, SimulatedServices::cmdb)
                 .with(RECEIVER, receiver::handle);
         metrics.kinds().forEach(kind -> network.with(SimulatedMetrics.url(kind), metrics.site(kind)));
         RetryingClient client = new RetryingClient(network, time, ids, RetryPolicy.USUAL);
@@ -107,6 +111,27 @@ public final class SimulatedServices implements FaultTarget {
                 new NotificationSender(() -> all, time, note),
                 new Tickets(services::jira, time, LinkStore.none(), (run, line) -> note.accept(line), run -> false),
                 new Commits(services::gitlab, time, LinkStore.none(), (run, line) -> note.accept(line), run -> false));
+    }
+
+    private static HttpReply cmdb(HttpCall call) {
+        return HttpReply.of(200, "application/json", NO_LABELS.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The simulated services that the fleet configures, with the URLs that it has for them. */
+    public List<HttpSite> sites(FleetSpec fleet) {
+        List<HttpSite> sites = new ArrayList<>();
+        fleet.sonarqube().ifPresent(spec -> sites.add(new HttpSite("sonarqube", spec.url(), sonar::handle)));
+        fleet.jira().ifPresent(spec -> sites.add(new HttpSite("jira", spec.url(), jira::handle)));
+        fleet.gitlab().ifPresent(spec -> sites.add(new HttpSite("gitlab", spec.url(), gitlab::handle)));
+        fleet.cmdb().ifPresent(spec -> sites.add(new HttpSite("cmdb", spec.url(), SimulatedServices::cmdb)));
+        fleet.prometheus()
+                .ifPresent(spec ->
+                        sites.add(new HttpSite("prometheus", spec.url(), metrics.site(MetricsSpec.PROMETHEUS))));
+        for (MetricsSpec spec : fleet.metrics()) {
+            String kind = metrics.kinds().contains(spec.type()) ? spec.type() : MetricsSpec.PROMETHEUS;
+            sites.add(new HttpSite("metrics " + spec.name(), spec.server().url(), metrics.site(kind)));
+        }
+        return sites;
     }
 
     private static Destination destination(NotifySpec spec, RetryingClient client) {

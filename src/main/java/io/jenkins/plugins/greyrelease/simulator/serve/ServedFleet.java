@@ -5,18 +5,23 @@ import io.jenkins.plugins.greyrelease.runtime.Hashes;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
+import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
+import io.jenkins.plugins.greyrelease.simulator.registry.HttpSite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Simulated clusters behind one port of this machine, each under its own path, in real time.
@@ -28,9 +33,12 @@ public final class ServedFleet implements AutoCloseable {
     private static final int CONNECTIONS = 10_000;
 
     private static final int STAND_STILL_SECONDS = 5;
+    private static final Pattern LOOPBACK_URL =
+            Pattern.compile("http://(?<host>127\\.0\\.0\\.1):(?<port>[1-9]\\d{0,4})(/.*)?");
 
     private final List<String> names = new ArrayList<>();
     private final List<ApiHandler> handlers = new ArrayList<>();
+    private final List<HttpServer> siteServers = new CopyOnWriteArrayList<>();
     private final HttpServer server;
     private final ThreadPoolExecutor threads;
     private final RealTime realTime;
@@ -97,6 +105,33 @@ public final class ServedFleet implements AutoCloseable {
         server.createContext(root + "/", handler);
     }
 
+    /**
+     * Also serves a simulated service at its URL. Its handler runs in the simulation.
+     *
+     * @return false, and serves nothing, unless the URL starts with {@code http://127.0.0.1:PORT}
+     * @throws IOException if the port is not available
+     */
+    public boolean serve(HttpSite site) throws IOException {
+        Matcher url = LOOPBACK_URL.matcher(site.url());
+        if (!url.matches()) {
+            return false;
+        }
+        HttpServer siteServer =
+                HttpServer.create(new InetSocketAddress(url.group("host"), Integer.parseInt(url.group("port"))), 0);
+        HttpSite serial = new HttpSite(site.name(), site.url(), call -> CompletableFuture.supplyAsync(
+                        () -> site.handler().apply(call), realTime::run)
+                .exceptionally(failure -> {
+                    onError.accept(new IllegalStateException("the simulated " + site.name() + " failed", failure));
+                    return HttpReply.of(500);
+                })
+                .join());
+        siteServer.setExecutor(threads);
+        siteServer.createContext("/", serial::serve);
+        siteServer.start();
+        siteServers.add(siteServer);
+        return true;
+    }
+
     /** A path that nobody can guess: {@code kubectl} sends no token over plain HTTP. */
     private String secret() {
         return "/" + Hashes.sha256("path " + token).substring(0, 24);
@@ -136,6 +171,7 @@ public final class ServedFleet implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         server.stop(0);
+        siteServers.forEach(each -> each.stop(0));
         threads.shutdown();
     }
 }

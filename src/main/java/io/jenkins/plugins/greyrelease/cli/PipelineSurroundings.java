@@ -1,0 +1,92 @@
+package io.jenkins.plugins.greyrelease.cli;
+
+import io.jenkins.plugins.greyrelease.cli.option.LibraryFolders;
+import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
+import io.jenkins.plugins.greyrelease.cli.pipeline.ShellSyntax;
+import io.jenkins.plugins.greyrelease.pipeline.PipelineOptions;
+import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
+import io.jenkins.plugins.greyrelease.rehearsal.RehearsalFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import picocli.CommandLine.Option;
+
+/** The options that describe what a Jenkinsfile finds around it in a simulation: answers, libraries and parameters. */
+final class PipelineSurroundings {
+    private static final String ANSWERS = "rehearsal.yaml";
+
+    @Option(
+            names = "--rehearsal",
+            paramLabel = "FILE",
+            description = "Answers for what cannot be simulated (default: " + ANSWERS + " beside the Jenkinsfile).")
+    private Path answers;
+
+    @Option(
+            names = "--library",
+            paramLabel = "[NAME=]DIR",
+            description = "A shared library with vars and src; its name is the directory's if none is given.")
+    private List<String> libraries = List.of();
+
+    @Option(names = "--param", paramLabel = "NAME=VALUE", description = "A build parameter.")
+    private Map<String, String> parameters = Map.of();
+
+    private final ShellSyntax shells = new ShellSyntax();
+
+    /**
+     * Reads the files that the options name.
+     *
+     * @return supplies a new copy for each run, because a pipeline changes its surroundings
+     */
+    Supplier<PipelineOptions> of(Path jenkinsfile) throws IOException {
+        Optional<RehearsalFile> known = answers(jenkinsfile);
+        Map<String, Path> folders = LibraryFolders.of(libraries);
+        return () -> options(jenkinsfile, known, folders);
+    }
+
+    /** Passes each option with its value, or with null if it is not set. */
+    void replay(BiConsumer<String, Object> option) {
+        option.accept("--rehearsal", answers);
+        libraries.forEach(library -> option.accept("--library", library));
+        parameters.forEach((name, value) -> option.accept("--param", name + "=" + value));
+    }
+
+    private PipelineOptions options(Path jenkinsfile, Optional<RehearsalFile> said, Map<String, Path> folders) {
+        PipelineOptions plain = PipelineOptions.defaults().workspace(files(jenkinsfile));
+        // what the command line says goes before the file
+        PipelineOptions own = plain.parameters(parameters);
+        PipelineOptions answered = said.map(file -> file.applyTo(own)).orElse(own);
+        PipelineOptions options = answered.answers(shells.after(answered.answers()));
+        for (Map.Entry<String, Path> library : folders.entrySet()) {
+            options = options.library(library.getKey(), library.getValue());
+        }
+        return options;
+    }
+
+    /**
+     * The repository that the Jenkinsfile is in, as Jenkins checks it out; then its folder, and the one of the command
+     * unless it is outside of that repository.
+     */
+    private static Workspace files(Path jenkinsfile) {
+        Path beside = jenkinsfile.toAbsolutePath().normalize().getParent();
+        Path root = beside;
+        while (root != null && !Files.exists(root.resolve(".git"))) {
+            root = root.getParent();
+        }
+        Path here = Path.of("");
+        if (root == null) {
+            return Workspace.part(beside, List.of(beside, here));
+        }
+        return Workspace.over(root, here.toAbsolutePath().startsWith(root) ? List.of(beside, here) : List.of(beside));
+    }
+
+    private Optional<RehearsalFile> answers(Path jenkinsfile) throws IOException {
+        Path beside = jenkinsfile.resolveSibling(ANSWERS);
+        Path file = answers != null ? answers : Files.exists(beside) ? beside : null;
+        return file == null ? Optional.empty() : Optional.of(RehearsalFile.read(TextFiles.read(file), file.toString()));
+    }
+}

@@ -1,0 +1,39 @@
+package io.jenkins.plugins.greyrelease.rehearsal;
+
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
+import io.jenkins.plugins.greyrelease.rehearsal.scene.Discovery;
+import io.jenkins.plugins.greyrelease.rehearsal.scene.FleetPods;
+import io.jenkins.plugins.greyrelease.rehearsal.scene.SimulatedBuilder;
+import io.jenkins.plugins.greyrelease.rehearsal.scene.SimulatedRegistries;
+import io.jenkins.plugins.greyrelease.rehearsal.scene.SimulatedServices;
+import io.jenkins.plugins.greyrelease.runtime.Ids;
+import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;
+import io.jenkins.plugins.greyrelease.simulator.registry.HttpSite;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The simulated registries and services of a rehearsal, for a client in another process. */
+final class StandaloneServices {
+    private StandaloneServices() {}
+
+    /** Creates one for each that the fleet configures, and lets the clusters run image builds. */
+    static List<HttpSite> create(
+            FleetSpec fleet, SimulatedFleet clusters, Discovery.Found found, Scheduler time, Ids ids) {
+        SimulatedRegistries registries = new SimulatedRegistries(fleet.registries(), time, ids);
+        registries.fill(clusters, found);
+        SimulatedBuilder builder = new SimulatedBuilder(registries::at);
+        clusters.clusters().forEach(cluster -> cluster.images().work("*", builder::work));
+        List<HttpSite> sites = new ArrayList<>();
+        fleet.registries()
+                .forEach(spec -> sites.add(
+                        new HttpSite("registry " + spec.name(), spec.url(), registries.named(spec.name())::handle)));
+        // Only notifications produce notes, and their receivers are not served.
+        SimulatedServices services = new SimulatedServices(
+                time, ids, new FleetPods(clusters.clusters()), Set.of(), Optional.of(fleet), note -> {});
+        sites.addAll(services.sites(fleet));
+        return sites;
+    }
+}

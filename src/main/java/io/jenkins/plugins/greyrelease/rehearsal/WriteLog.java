@@ -1,0 +1,68 @@
+package io.jenkins.plugins.greyrelease.rehearsal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;
+import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedClusterPort;
+import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+
+/**
+ * Logs the writes of clients to simulated clusters, one JSON object per line. Writes of the simulated controllers, dry
+ * runs and writes that change nothing are not logged.
+ */
+public final class WriteLog {
+    private static final KubernetesSerialization JSON = new KubernetesSerialization();
+
+    private final Path file;
+
+    /** Creates or empties the file. */
+    public WriteLog(Path file) throws IOException {
+        this.file = Files.writeString(file, "");
+    }
+
+    /** Logs the writes to these clusters from now on. */
+    public void observe(SimulatedFleet fleet) {
+        fleet.clusters().forEach(cluster -> cluster.server().observe(change -> {
+            if (change.who().equals(SimulatedClusterPort.WHO)) {
+                append(cluster.name(), change);
+            }
+        }));
+    }
+
+    private void append(String cluster, StoredChange<?> change) {
+        ObjectNode line = JsonNodeFactory.instance
+                .objectNode()
+                .put("cluster", cluster)
+                .put("kind", change.kind().kind())
+                .put("namespace", change.object().getMetadata().getNamespace())
+                .put("name", change.object().getMetadata().getName());
+        line.set("before", withoutSecrets(change.before()));
+        line.set("after", withoutSecrets(change.after()));
+        try {
+            // Not buffered: a simulation ends by a signal, and other programs read the file while it runs.
+            Files.writeString(file, line + "\n", StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot append to " + file, e);
+        }
+    }
+
+    private static JsonNode withoutSecrets(HasMetadata object) {
+        JsonNode tree = JSON.convertValue(object, JsonNode.class);
+        if (object instanceof Secret && tree instanceof ObjectNode secret) {
+            secret.remove(List.of("data", "stringData"));
+            // kubectl apply copies the data into an annotation
+            secret.withObjectProperty("metadata").remove("annotations");
+        }
+        return tree;
+    }
+}

@@ -1,0 +1,65 @@
+package io.jenkins.plugins.greyrelease.simulator.registry;
+
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * A simulated HTTP service.
+ *
+ * @param name for messages
+ * @param url the URL that its clients are configured with
+ * @param handler returns the response to a request
+ */
+public record HttpSite(String name, String url, Function<HttpCall, HttpReply> handler) {
+    private static final int PIECE = 1 << 16;
+
+    /** Responds to a request that arrived at a real HTTP server. */
+    public void serve(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            Map<String, String> headers = new TreeMap<>();
+            exchange.getRequestHeaders().forEach((name, values) -> headers.put(name, values.get(0)));
+            byte[] body = body(exchange, headers.get("Content-length"));
+            String client = headers.getOrDefault("User-agent", "unknown");
+            URI uri = URI.create(url.replaceFirst("(?<=[^/])/(?!/).*", "") + exchange.getRequestURI());
+            HttpReply reply = handler.apply(new HttpCall(client, exchange.getRequestMethod(), uri, headers, body));
+            if (reply.status() == 0) {
+                return;
+            }
+            reply.headers().forEach(exchange.getResponseHeaders()::set);
+            if (exchange.getRequestMethod().equals("HEAD")) {
+                exchange.getResponseHeaders().set("Content-Length", Integer.toString(reply.body().length));
+            }
+            boolean none =
+                    reply.body().length == 0 || exchange.getRequestMethod().equals("HEAD");
+            exchange.sendResponseHeaders(reply.status(), none ? -1 : reply.body().length);
+            if (!none) {
+                write(exchange.getResponseBody(), reply.body());
+            }
+        }
+    }
+
+    /** Read where it is to stay, if it is known how much comes. */
+    private static byte[] body(HttpExchange exchange, String length) throws IOException {
+        InputStream in = exchange.getRequestBody();
+        if (length == null) {
+            return in.readAllBytes();
+        }
+        byte[] body = new byte[Integer.parseInt(length)];
+        int read = in.readNBytes(body, 0, body.length);
+        return read == body.length ? body : Arrays.copyOf(body, read);
+    }
+
+    /** In pieces: the JDK's server copies each of them twice before it is sent. */
+    private static void write(OutputStream out, byte[] body) throws IOException {
+        for (int at = 0; at < body.length; at += PIECE) {
+            out.write(body, at, Math.min(PIECE, body.length - at));
+        }
+    }
+}
