@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** What lists show and watches tell. */
@@ -182,7 +183,7 @@ interface WatchContract extends Port {
     final class Heard {
         final List<String> lines = Collections.synchronizedList(new ArrayList<>());
         final List<Long> versions = Collections.synchronizedList(new ArrayList<>());
-        final List<Long> bookmarks = Collections.synchronizedList(new ArrayList<>());
+        final List<Long> bookmarks = new CopyOnWriteArrayList<>();
         volatile KubeException end;
 
         <T extends io.fabric8.kubernetes.api.model.HasMetadata> WatchListener<T> as() {
