@@ -1,6 +1,6 @@
 """Runs a real Jenkins and simulated clusters on loopback, for the scripts jenkins-restarts and jenkins-examples.
 
-The environment variable GREY names another command than ./grey. KEEP=1 keeps the directory with JENKINS_HOME and all logs.
+The environment variable GREY replaces ./grey in the function simulator. KEEP=1 keeps JENKINS_HOME and all logs.
 """
 from __future__ import annotations
 
@@ -9,13 +9,16 @@ import contextlib
 import http.cookiejar
 import json
 import os
+import random
 import shlex
 import shutil
 import signal
 import socket
 import subprocess
+import sys
 import tempfile
 import time
+import urllib.error
 import urllib.parse
 import urllib.request
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -28,6 +31,7 @@ GREY = shlex.split(os.environ.get('GREY', str(ROOT / 'grey')))
 TIMEOUT_SECONDS = 600
 USERS = ('admin', 'alice', 'bob')
 KUBECONFIG_CREDENTIALS = 'kubeconfig'
+_PORTS = iter(random.sample(range(10_000, 32_000), 22_000))
 
 T = TypeVar('T')
 Json = dict[str, Any]
@@ -58,13 +62,18 @@ def wait_for(description: str, poll: Callable[[], T | None]) -> T:
 
 
 def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(('127.0.0.1', 0))
-        return probe.getsockname()[1]
+    """Returns a new port each time, below the ephemeral range so that no connection takes it before it is used."""
+    for port in _PORTS:
+        with socket.socket() as probe, contextlib.suppress(OSError):
+            probe.bind(('127.0.0.1', port))
+            return port
+    raise SystemExit('FAILED: no free port on 127.0.0.1')
 
 
 @contextlib.contextmanager
 def work_directory(prefix: str) -> Iterator[Path]:
+    """Yields a temporary directory. From now on SIGTERM exits normally, so that processes and files are cleaned up."""
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit('terminated'))
     directory = Path(tempfile.mkdtemp(prefix=prefix))
     try:
         yield directory
@@ -176,12 +185,13 @@ class Jenkins:
             'credentials': {'system': {'domainCredentials': [{'credentials': list(credentials)}]}},
             'unclassified': {'location': {'url': self.url}, 'greyRelease': grey_release}}))
 
-    def add_job(self, name: str, script: str) -> None:
-        """Adds a sandboxed Pipeline job, which the next start loads."""
+    def add_job(self, name: str, script: str, properties: str = '') -> None:
+        """Adds a sandboxed Pipeline job, which the next start loads. Its properties are given as XML."""
         job = self.home / 'jobs' / name
         job.mkdir(parents=True)
         (job / 'config.xml').write_text(
-            '<flow-definition><definition class="org.jenkinsci.plugins.workflow.cps.CpsFlowDefinition"><script>'
+            f'<flow-definition><properties>{properties}</properties>'
+            '<definition class="org.jenkinsci.plugins.workflow.cps.CpsFlowDefinition"><script>'
             + escape(script) + '</script><sandbox>true</sandbox></definition></flow-definition>', encoding='utf-8')
 
     def start(self, hpi: Path | None = None) -> None:
@@ -205,8 +215,19 @@ class Jenkins:
         run = json.loads(self.admin.get(f'job/{job}/1/api/json?tree=building,result'))
         return None if run['building'] else run['result']
 
+    def results(self) -> dict[str, str | None]:
+        """Like result, for the last run of every job that has one."""
+        jobs = json.loads(self.admin.get('api/json?tree=jobs[name,lastBuild[building,result]]'))['jobs']
+        return {job['name']: None if job['lastBuild']['building'] else job['lastBuild']['result']
+                for job in jobs if job['lastBuild']}
+
     def approvals(self, job: str) -> list[Json]:
-        return json.loads(self.admin.get(f'job/{job}/1/grey-approvals/json'))['approvals']
+        try:
+            return json.loads(self.admin.get(f'job/{job}/1/grey-approvals/json'))['approvals']
+        except urllib.error.HTTPError as error:
+            if error.code == 404:  # a run gets this page with its first approval
+                return []
+            raise
 
     def open_approval(self, job: str) -> Json | None:
         return next((approval for approval in self.approvals(job) if approval['outcome']['name'] == 'open'), None)

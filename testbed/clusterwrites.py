@@ -1,0 +1,148 @@
+"""Compares two logs of cluster writes, as "grey rehearse --writes" and "grey simulate --writes" produce them.
+
+For each namespace of each cluster, the writes are compared in order, each with all fields that it changed. This file
+defines everything that is left out of the comparison.
+"""
+from __future__ import annotations
+
+import difflib
+import json
+import re
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+IGNORED_FIELDS = re.compile('|'.join([
+    r'\.managedFields|\.(resourceVersion|uid|generation)$|^\.status\.',  # set by the server
+    r'^\.spec\.replicas$|grey-release/wrote$',  # compared by _replica_turns
+    r'^\.spec\.holderIdentity$|grey-release/process$',  # the process that holds a Lease
+    r'\.approval\.id$',  # the number of the step in its run
+]))
+MAX_DIFF_LINES = 40
+
+
+def count(log: str) -> int:
+    return len(_writes(log))
+
+
+def differences(rehearsal_log: str, jenkins_log: str) -> list[str]:
+    expected, actual = describe(rehearsal_log), describe(jenkins_log)
+    diff = list(difflib.unified_diff(expected, actual, 'rehearsal', 'Jenkins', lineterm=''))
+    return ['the cluster writes differ:' + ''.join(f'\n    {line}' for line in diff[:MAX_DIFF_LINES])] if diff else []
+
+
+def describe(log: str) -> list[str]:
+    """The normalized writes as lines of text."""
+    writes = _writes(_mask(log))
+    lines = []
+    for place in sorted(set(map(_place, writes))):
+        own = [write for write in writes if _place(write) == place]
+        lines += _changes([write for write in own if not _is_history(write)])
+        lines += _replica_turns(own)
+        # Events are appended in the background, so only the last state of a history is independent of timing
+        histories = {_title(write): {**write, 'before': None} for write in own if _is_history(write)}
+        lines += _changes([histories[title] for title in sorted(histories)])
+    return lines
+
+
+def _writes(log: str) -> list[dict[str, Any]]:
+    """A Lease is renewed by the clock, so only its creation and deletion count."""
+    writes = map(json.loads, log.splitlines())
+    return [write for write in writes if write['kind'] != 'Lease' or not (write['before'] and write['after'])]
+
+
+def _mask(log: str) -> str:
+    log = _number(log, r'"(?:grey-release/release|move\.grey-release/[\w-]+)":"(\w+)"', 'ID')
+    # A rehearsal does not pack the real files into images and build contexts
+    if 'sha256:' in log or 'grey-build-' in log:
+        log = _number(log, r'(?:sha256:|grey-build-|plan |")([0-9a-f]{16,64})\b', 'HASH')
+        for template_hash in set(re.findall(r'pod-template-hash":"(\w+)"', log)):
+            log = log.replace(template_hash, 'TEMPLATE')
+        log = re.sub(r'"(part-\d+)":"[^"]*"', r'"\1":"CONTEXT"', log)
+    # The name of the run
+    log = re.sub(r'\brehearsal\b|\bp\d+#1( \(http://[^)]*\))?', 'RUN', log)
+    # Jenkins does not report whether a block is empty, and so records a passed check where a rehearsal records none
+    log = re.sub(r'batch (\d+) was not checked: its block has no step that checks', r'check of batch \1 passed', log)
+    log = log.replace('UNCHECKED', 'CHECK_PASSED')
+    # The deadline of an isolated pod counts from the pod's start
+    log = re.sub(r'"activeDeadlineSeconds":\d+', '"activeDeadlineSeconds":0', log) if '"kind":"Pod"' in log else log
+    log = re.sub(r'(grey-release/soak-end":"\d+-)\d+', r'\1TIME', log)
+    return re.sub(r'\d{4}-\d\d-\d\dT[\d:.]+Z', 'TIME', log)
+
+
+def _number(log: str, pattern: str, label: str) -> str:
+    """Numbers the matches by their first appearance, so that equal values stay equal and different ones different."""
+    for number, value in enumerate(dict.fromkeys(re.findall(pattern, log)), 1):
+        log = re.sub(rf'\b{value}\b', f'{label}{number}', log)
+    return log
+
+
+def _is_history(write: dict[str, Any]) -> bool:
+    return write['kind'] == 'ConfigMap' and 'events.jsonl' in (write['after'] or write['before']).get('data', {})
+
+
+def _place(write: dict[str, Any]) -> tuple[str, str, str]:
+    """The order counts only within a place. Clusters, namespaces and ReplicaSets are written at the same time."""
+    return write['cluster'], write['namespace'] or '', write['name'] if write['kind'] == 'ReplicaSet' else ''
+
+
+def _title(write: dict[str, Any]) -> str:
+    return f'[{write["cluster"]}] {write["kind"]} {write["namespace"] or ""}/{write["name"]}'
+
+
+def _changes(writes: list[dict[str, Any]]) -> Iterator[str]:
+    for write in writes:
+        before, after = dict(_flatten(write['before'])), dict(_flatten(write['after']))
+        if not after:
+            yield f'{_title(write)}: deleted'
+            continue
+        for path in sorted(before.keys() | after.keys()):
+            if before.get(path) != after.get(path) and not IGNORED_FIELDS.search(path):
+                yield f'{_title(write)}: {path} = {after.get(path)}'
+
+
+def _replica_turns(writes: list[dict[str, Any]]) -> Iterator[str]:
+    """The steps of scaling depend on when pods become ready. The values at which it turns or ends do not."""
+    turns: dict[str, list[int]] = {}
+    for write in writes:
+        replicas = (write['after'] or {}).get('spec', {}).get('replicas')
+        if replicas is None:
+            continue
+        values = turns.setdefault(_title(write), [write['before']['spec']['replicas']] if write['before'] else [])
+        if len(values) >= 2 and (values[-1] - values[-2]) * (replicas - values[-1]) > 0:
+            values.pop()
+        if values[-1:] != [replicas]:
+            values.append(replicas)
+    return (f'{title}: replicas {values}' for title, values in sorted(turns.items()))
+
+
+def _without_votes(events: Iterable[dict[str, Any]]) -> Iterator[dict[str, Any]]:
+    """Keeps the question, rules and outcome of approvals.
+
+    The voters differ. Also, separateDuties requires one more vote in a Jenkins job that has checked nothing out.
+    """
+    open_id = None
+    for event in events:
+        approval = event.get('approval')
+        if approval is None:
+            yield event
+        elif 'outcome' in approval and (approval['outcome']['name'] != 'open' or approval['id'] != open_id):
+            open_id = approval['id']
+            yield {**event, 'text': None,
+                   'approval': {**approval, 'votes': None, 'notes': None, 'outcome': approval['outcome']['name']}}
+
+
+def _flatten(value: Any, path: str = '') -> Iterator[tuple[str, str]]:
+    """The path and value of each field, also inside strings that hold JSON."""
+    if isinstance(value, str) and path.endswith('.jsonl'):
+        for index, event in enumerate(_without_votes(map(json.loads, value.splitlines()))):
+            yield from _flatten(event, f'{path}[{index:03}]')
+    elif isinstance(value, str) and value.startswith(('{"', '[{')):
+        yield from _flatten(json.loads(value), path)
+    elif isinstance(value, dict):
+        for key, item in value.items():
+            yield from _flatten(item, f'{path}.{key}')
+    elif isinstance(value, list):
+        for index, item in enumerate(value):
+            yield from _flatten(item, f'{path}[{index}]')
+    elif value is not None:
+        yield path, str(value)
