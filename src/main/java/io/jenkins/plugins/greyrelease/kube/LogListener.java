@@ -6,6 +6,9 @@ import java.util.Optional;
 /** Hears a container's log. Calls for one log never overlap. */
 public interface LogListener {
 
+    /** The server has accepted the request. A log without lines has no other call until it ends. */
+    default void opened() {}
+
     /**
      * A line.
      *

@@ -23,7 +23,7 @@ final class LogStream extends LineStream {
 
     @Override
     void opened() {
-        // the lines say so themselves
+        listener.opened();
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.jenkins.plugins.greyrelease.kube.Watch;
 import io.jenkins.plugins.greyrelease.kube.WatchListener;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -181,7 +182,9 @@ public final class SimulatedClusterPort implements Cluster {
                 oneWay.get(),
                 () -> following.open(() -> {
                     allowed("get", "log", Kind.POD, source.namespace(), source.pod());
-                    return server.log(source, following);
+                    Watch log = server.log(source, following);
+                    following.opened();
+                    return log;
                 }));
         return following;
     }
@@ -257,6 +260,11 @@ public final class SimulatedClusterPort implements Cluster {
         @Override
         void refused(KubeException cause) {
             closed(Optional.of(cause));
+        }
+
+        @Override
+        public void opened() {
+            send(listener::opened);
         }
 
         @Override

@@ -10,6 +10,8 @@ import io.jenkins.plugins.greyrelease.kube.LogSource;
 import io.jenkins.plugins.greyrelease.kube.Watch;
 import io.jenkins.plugins.greyrelease.kube.WatchListener;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import io.jenkins.plugins.greyrelease.runtime.Scheduler.Timer;
+import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -209,6 +211,11 @@ public final class ControllerProcess {
 
         Hearing(LogListener listener) {
             this.listener = listener;
+        }
+
+        @Override
+        public void opened() {
+            whileAlive(listener::opened);
         }
 
         @Override

@@ -39,6 +39,13 @@ final class FaultyLog implements Watch, LogListener {
     }
 
     @Override
+    public void opened() {
+        if (!over) {
+            listener.opened();
+        }
+    }
+
+    @Override
     public void line(Instant at, String text) {
         if (!over) {
             listener.line(at, text);

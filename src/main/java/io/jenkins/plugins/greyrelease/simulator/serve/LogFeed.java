@@ -24,6 +24,11 @@ final class LogFeed extends WatchFeed implements LogListener {
     }
 
     @Override
+    public void opened() {
+        begin();
+    }
+
+    @Override
     public void line(Instant at, String text) {
         begin();
         write(reply -> reply.text(at + " " + text + "\n"));
