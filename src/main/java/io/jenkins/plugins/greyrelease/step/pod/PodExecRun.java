@@ -21,10 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,10 +50,21 @@ final class PodExecRun implements RunningTask {
     /** Failures of commands that were started, or were to start, in a cluster that became unreachable. */
     private final AtomicInteger disconnected = new AtomicInteger();
 
-    private volatile int total;
-    private volatile String stoppedBy;
+    private final CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
 
-    private record Target(Cluster cluster, Pod pod) {}
+    /** The pods in which the command was started and has not ended, as {@code cluster/pod}. Guarded by this. */
+    private final Set<String> running = new TreeSet<>();
+
+    private volatile int total;
+
+    /** Whether the outcome is decided, so that no command starts any more. Guarded by this. */
+    private boolean isOver;
+
+    private record Target(Cluster cluster, Pod pod) {
+        String name() {
+            return cluster.name() + "/" + pod.getMetadata().getName();
+        }
+    }
 
     PodExecRun(StepEnvironment host, PodExecArgs args, List<FleetMember> members) {
         this.host = host;
@@ -67,19 +81,60 @@ final class PodExecRun implements RunningTask {
                             + " then run the step again",
                     Map.of()));
         }
-        return Futures.all(members.stream().map(this::targets).toList())
-                .thenCompose(found -> host.keep(BEGUN, "true"))
+        Futures.all(members.stream().map(this::targets).toList())
+                .thenCompose(found -> isOver() ? CompletableFuture.completedFuture(null) : runInAll())
+                .thenRun(() -> end(this::completed))
+                .exceptionally(failure -> {
+                    outcome.completeExceptionally(failure);
+                    return null;
+                });
+        return outcome;
+    }
+
+    private CompletableFuture<List<Void>> runInAll() {
+        return host.keep(BEGUN, "true")
                 .thenCompose(kept -> record())
                 .thenCompose(
                         recorded -> Futures.all(IntStream.range(0, args.limits().parallel())
                                 .mapToObj(worker -> work())
-                                .toList()))
-                .thenApply(done -> outcome());
+                                .toList()));
     }
 
+    /** Does not wait for running commands: Kubernetes has no way to stop them, and they may take an hour. */
     @Override
     public void stop(String by) {
-        stoppedBy = by;
+        end(result -> new StepOutcome(Status.ABORTED, stopped(by), result));
+    }
+
+    private synchronized String stopped(String by) {
+        if (running.isEmpty() && answers.isEmpty()) {
+            return "stopped by " + by + " before the command was started in any pod";
+        }
+        String message =
+                "stopped by " + by + "; the command did not run in " + waiting.size() + " of " + total + " pods";
+        return running.isEmpty()
+                ? message
+                : message + ". It may still be running in " + String.join(", ", running)
+                        + ", because Kubernetes cannot stop a command. If necessary, kill its process or delete the pod";
+    }
+
+    private synchronized boolean isOver() {
+        return isOver;
+    }
+
+    private synchronized Target next() {
+        Target next = isOver ? null : waiting.poll();
+        if (next != null) {
+            running.add(next.name());
+        }
+        return next;
+    }
+
+    private synchronized void answered(Target target, PodAnswer answer) {
+        if (!isOver) {
+            running.remove(target.name());
+            answers.add(answer);
+        }
     }
 
     @Override
@@ -127,7 +182,7 @@ final class PodExecRun implements RunningTask {
 
     /** One pod after the other, until none waits. */
     private CompletableFuture<Void> work() {
-        Target next = stoppedBy == null ? waiting.poll() : null;
+        Target next = next();
         if (next == null) {
             return CompletableFuture.completedFuture(null);
         }
@@ -148,12 +203,13 @@ final class PodExecRun implements RunningTask {
                         disconnected.incrementAndGet();
                     }
                 })
-                .handle((result, failure) -> answers.add(new PodAnswer(
+                .handle((result, failure) -> new PodAnswer(
                         next.cluster().name(),
                         name,
                         command.container(),
                         Optional.ofNullable(result),
-                        failure == null ? "" : why(failure))))
+                        failure == null ? "" : why(failure)))
+                .thenAccept(answer -> answered(next, answer))
                 .thenCompose(answered -> work());
     }
 
@@ -162,31 +218,42 @@ final class PodExecRun implements RunningTask {
         return Causes.of(failure) instanceof KubeException kube ? kube.answer() : Causes.words(failure);
     }
 
-    private StepOutcome outcome() {
-        List<PodAnswer> all = answers.stream()
+    /** Logs the answers so far, and ends the task with the outcome for their result. Only the first call counts. */
+    private void end(Function<Map<String, Object>, StepOutcome> verdict) {
+        synchronized (this) {
+            if (isOver) {
+                return;
+            }
+            isOver = true;
+        }
+        Futures.pass(CompletableFuture.supplyAsync(() -> verdict.apply(report()), host.scheduler()), outcome);
+    }
+
+    private Map<String, Object> report() {
+        List<List<PodAnswer>> groups = PodAnswer.grouped(answers.stream()
                 .sorted(Comparator.comparing(PodAnswer::cluster).thenComparing(PodAnswer::pod))
-                .toList();
-        List<List<PodAnswer>> groups = PodAnswer.grouped(all);
+                .toList());
         groups.forEach(group -> host.log(PodAnswer.words(group)));
-        long failed = all.stream().filter(PodAnswer::failed).count();
         Map<String, Object> result = new LinkedHashMap<>();
         result.put("pods", total);
-        result.put("failed", (int) failed);
+        result.put("failed", failed());
         result.put("answers", groups.stream().map(PodAnswer::map).toList());
         result.put("missing", List.copyOf(missing.keySet()));
-        if (stoppedBy != null) {
-            return new StepOutcome(
-                    Status.ABORTED,
-                    "stopped by " + stoppedBy + "; the command did not run in " + waiting.size() + " of " + total
-                            + " pods",
-                    result);
-        }
+        return result;
+    }
+
+    private int failed() {
+        return (int) answers.stream().filter(PodAnswer::failed).count();
+    }
+
+    private StepOutcome completed(Map<String, Object> result) {
+        int failed = failed();
         List<String> problems = new ArrayList<>();
         if (failed > 0 && !args.ignoresFailures()) {
-            problems.add("the command failed in " + failed + " of " + all.size() + " pods");
+            problems.add("the command failed in " + failed + " of " + answers.size() + " pods");
         }
         missing.forEach((cluster, why) -> problems.add("the command did not run in " + cluster + ": " + why.words()));
-        if (all.isEmpty()) {
+        if (answers.isEmpty()) {
             return withoutPods(problems, result);
         }
         if (problems.isEmpty()) {

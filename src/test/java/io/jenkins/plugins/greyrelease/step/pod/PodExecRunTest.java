@@ -8,10 +8,13 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.PodCommand;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.contract.Granted;
+import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.rehearsal.StandaloneClusters;
 import io.jenkins.plugins.greyrelease.release.Rig;
@@ -22,11 +25,14 @@ import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -175,6 +181,59 @@ class PodExecRunTest {
 
         assertThat(exec(Map.of("container", "sidecar", "onFailure", "ignore")).status())
                 .isEqualTo(Status.SUCCESS);
+    }
+
+    /** Cluster a, in which each command runs until the test completes it. */
+    private FakeHost withSlowCommands(List<CompletableFuture<PodCommand.Result>> commands) {
+        FleetMember member = simulation.fleet().fleet().member("a").orElseThrow();
+        Cluster slow = (Cluster) Proxy.newProxyInstance(
+                Cluster.class.getClassLoader(), new Class<?>[] {Cluster.class}, (self, method, given) -> {
+                    if (!method.getName().equals("exec")) {
+                        return method.invoke(member.cluster(), given);
+                    }
+                    commands.add(new CompletableFuture<>());
+                    return commands.get(commands.size() - 1);
+                });
+        return new FakeHost(new Fleet(List.of(new FleetMember(member.spec(), slow))), time);
+    }
+
+    @Test
+    void anAbortEndsTheStepAtOnceAndNamesThePodsWhereTheCommandMayStillRun() {
+        List<CompletableFuture<PodCommand.Result>> commands = new ArrayList<>();
+        FakeHost slow = withSlowCommands(commands);
+        TaskRunner runner = new TaskRunner(args(Map.of("maxParallel", 2)), slow, TaskRunner.Rules.NONE);
+        var outcome = runner.start();
+        time.advance(Duration.ofSeconds(10));
+        commands.get(0).complete(new PodCommand.Result(0, "first", "", false));
+
+        runner.stop("ada");
+        time.advance(Duration.ofMillis(1));
+
+        assertThat(outcome).isDone();
+        assertThat(outcome.join().status()).isEqualTo(Status.ABORTED);
+        assertThat(outcome.join().message())
+                .startsWith("stopped by ada; the command did not run in 7 of 10 pods. ")
+                .containsPattern("It may still be running in a/cart-\\S+, a/cart-\\S+, because");
+
+        commands.get(1).complete(new PodCommand.Result(0, "late", "", false));
+        time.advance(Duration.ofMinutes(1));
+        assertThat(commands).as("no command starts after the abort").hasSize(3);
+        assertThat(slow.log).singleElement().asString().endsWith("first");
+    }
+
+    @Test
+    void anAbortWhileThePodsAreListedStartsNoCommand() {
+        List<CompletableFuture<PodCommand.Result>> commands = new ArrayList<>();
+        FakeHost slow = withSlowCommands(commands);
+        PodExecRun run = new PodExecRun(slow, args(Map.of()), slow.fleet().members());
+        var outcome = run.start();
+
+        run.stop("ada");
+        time.advance(Duration.ofMinutes(1));
+
+        assertThat(outcome.join().message()).isEqualTo("stopped by ada before the command was started in any pod");
+        assertThat(commands).isEmpty();
+        assertThat(slow.notes).isEmpty();
     }
 
     @Test
