@@ -223,7 +223,8 @@ public final class Failover {
                         result.completeExceptionally(bug);
                         return;
                     }
-                    FailoverResult verdict = FailoverVerdict.ofMoves(survey, plan, all, Optional.ofNullable(stoppedBy));
+                    FailoverResult verdict = FailoverVerdict.ofMoves(
+                            survey, plan, all, Optional.ofNullable(stoppedBy), requests.progress());
                     if (verdict.outcome() == Outcome.DONE) {
                         hooks.log(PlanText.conclusion(plan, verdict.moved().size(), terms.back()));
                     }

@@ -70,8 +70,14 @@ final class FailoverVerdict {
      * The result after all moves have ended.
      *
      * @param stoppedBy who has stopped the run; empty if it was not stopped
+     * @param requests see {@link RequestSwitch#progress}
      */
-    static FailoverResult ofMoves(SiteSurvey survey, FailoverPlan plan, List<Result> ends, Optional<String> stoppedBy) {
+    static FailoverResult ofMoves(
+            SiteSurvey survey,
+            FailoverPlan plan,
+            List<Result> ends,
+            Optional<String> stoppedBy,
+            Optional<String> requests) {
         List<String> moved = apps(ends, Ending.DONE);
         List<String> open = apps(ends, Ending.OPEN);
         List<String> incomplete = ends.stream()
@@ -91,8 +97,8 @@ final class FailoverVerdict {
         if (stoppedBy.isPresent() && !incomplete.isEmpty()) {
             return result.apply(
                     Outcome.ABORTED,
-                    "stopped by " + stoppedBy.get() + "; " + progress + ". The others may have pods in both clusters."
-                            + " Run it again to continue");
+                    "stopped by " + stoppedBy.get() + "; " + progress + ". "
+                            + leftBehind(ends, requests, survey.isReturn()));
         }
         if (!incomplete.isEmpty()) {
             return result.apply(
@@ -111,6 +117,25 @@ final class FailoverVerdict {
                 || plan.needsUnreachableCluster()
                 || survey.isReturn() && !survey.unreachableReceivers().isEmpty();
         return isUnverified ? result.apply(Outcome.OPEN, unreachable(survey)) : result.apply(Outcome.DONE, "");
+    }
+
+    /** The state in which a stopped run leaves the apps that have not moved, and the ways out of it. */
+    private static String leftBehind(List<Result> ends, Optional<String> requests, boolean isReturn) {
+        List<String> apps = ends.stream()
+                .filter(end -> end.ending() == Ending.INCOMPLETE)
+                .map(end -> end.app().words() + ": " + replicas(end))
+                .toList();
+        return "These apps stay as they are now:\n" + lines(apps) + "\n"
+                + requests.map(sentence -> sentence + " ").orElse("")
+                + "Run the same step again to finish, or " + (isReturn ? "without" : "with") + " 'back' to undo it";
+    }
+
+    private static String replicas(Result end) {
+        return end.replicas().isEmpty()
+                ? "not changed by this run"
+                : end.replicas().entrySet().stream()
+                        .map(each -> CountText.of(each.getValue(), "pod") + " in " + each.getKey())
+                        .collect(Collectors.joining(", "));
     }
 
     /** The reason for an open outcome after everything possible was done. */

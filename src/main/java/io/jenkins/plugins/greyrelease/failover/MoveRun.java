@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -53,6 +54,7 @@ final class MoveRun {
     private final Backoff retries;
     private final Set<String> placed = new TreeSet<>();
     private final Map<List<Object>, Integer> writes = new HashMap<>();
+    private final Map<String, Integer> replicas = new HashMap<>();
     private final CompletableFuture<Result> result = new CompletableFuture<>();
     private Duration startedAt;
     private Duration lastReadAt;
@@ -69,8 +71,15 @@ final class MoveRun {
      *
      * @param message why it is not complete; empty if it is
      * @param hasScaled whether this run has changed any replicas
+     * @param replicas by cluster, as last read or written; empty if the app was never read
      */
-    record Result(AppKey app, List<Move> moves, Ending ending, String message, boolean hasScaled) {}
+    record Result(
+            AppKey app,
+            List<Move> moves,
+            Ending ending,
+            String message,
+            boolean hasScaled,
+            Map<String, Integer> replicas) {}
 
     /**
      * @param moves all planned moves of the app
@@ -136,6 +145,7 @@ final class MoveRun {
 
     private void decide(MoveView view) {
         lastReadAt = now();
+        noteReplicas(view);
         MoveDecision decision = decision(view);
         MoveStep next = isCleaningUp ? decision.cleanUp() : decision.next(placed, isHoldOver(), locks.isBlocked());
         placed.addAll(decision.placed());
@@ -146,6 +156,10 @@ final class MoveRun {
         } else if (next instanceof Write<?> write) {
             write(write, view);
         }
+    }
+
+    private void noteReplicas(MoveView view) {
+        view.sites().forEach((cluster, site) -> replicas.put(cluster, site.replicas()));
     }
 
     private MoveDecision decision(MoveView view) {
@@ -251,7 +265,9 @@ final class MoveRun {
         polls.reset();
         writes.merge(write.effect(), 1, Integer::sum);
         if (write.wanted() instanceof Deployment deployment) {
-            placed.addAll(decision(view.with(write.cluster(), deployment)).placed());
+            MoveView after = view.with(write.cluster(), deployment);
+            placed.addAll(decision(after).placed());
+            noteReplicas(after);
         }
         if (!write.message().isEmpty()) {
             hasScaled = true;
@@ -287,7 +303,7 @@ final class MoveRun {
     }
 
     private void end(Ending ending, String message) {
-        Result ended = new Result(app, moves, ending, message, hasScaled);
+        Result ended = new Result(app, moves, ending, message, hasScaled, new TreeMap<>(replicas));
         Runnable complete = () -> context.serial().execute(() -> result.complete(ended));
         // The deletion of a Lease is retried for minutes if its cluster is unreachable.
         Scheduler.Timer limit = context.scheduler().after(LONGEST_WAIT, complete);

@@ -66,6 +66,21 @@ final class RequestSwitch {
         return answer;
     }
 
+    /** How far the switch has come, as a sentence for a run that ends early; empty if this run switches no requests. */
+    Optional<String> progress() {
+        if (!hooks.switchesRequests()) {
+            return Optional.empty();
+        }
+        if (asked == null) {
+            return Optional.of("The block or command that switches the requests has not run.");
+        }
+        return Optional.of(
+                answer.filter(String::isEmpty).isPresent()
+                        ? "The block or command that switches the requests has run, and is not undone."
+                        : "The block or command that switches the requests was started and did not complete. Check"
+                                + " where the requests go.");
+    }
+
     /** Nobody needs the answer any more. */
     void stop() {
         answer = answer.or(() -> Optional.of("stopped"));

@@ -160,6 +160,51 @@ class FailoverTest {
     }
 
     @Test
+    void aRunThatIsStoppedInItsHoldSaysWhatRunsWhereAndBackUndoesIt() {
+        TwoSites sites = new TwoSites(1, 4).app("cart", 4, 2, "1").settled().watched();
+        sites.requests = moves -> CompletableFuture.completedFuture("");
+
+        FailoverResult stopped = stoppedAfterTenMinutes(sites);
+
+        assertThat(stopped.outcome()).isEqualTo(Outcome.ABORTED);
+        assertThat(stopped.reason().lines())
+                .containsExactly(
+                        "stopped by ada; 0 of 1 apps have moved. These apps stay as they are now:",
+                        "shop/cart: 4 pods in gd9-a, 6 pods in nh-a",
+                        "The block or command that switches the requests has run, and is not undone. Run the same step"
+                                + " again to finish, or with 'back' to undo it");
+        assertThat(sites.replicas(sites.old, "cart")).isEqualTo(4);
+        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(6);
+        assertThat(sites.run(true).outcome()).isEqualTo(Outcome.DONE);
+        assertThat(sites.replicas(sites.old, "cart")).isEqualTo(4);
+        assertThat(sites.replicas(sites.fresh, "cart")).isEqualTo(2);
+    }
+
+    @Test
+    void aStoppedRunSaysWhetherTheSwitchOfRequestsHasStarted() {
+        TwoSites during = new TwoSites(1, 4).app("cart", 4, 2, "1").settled();
+        during.requests = moves -> new CompletableFuture<>();
+        TwoSites before = new TwoSites(1, 4).app("cart", 4, 2, "1").settled();
+        before.requests = during.requests;
+        before.fresh.images().set("cart:v1", ImageBehaviour.NORMAL.neverReady());
+        TwoSites without = new TwoSites(1, 4).app("cart", 4, 2, "1").settled();
+
+        assertThat(stoppedAfterTenMinutes(during).reason()).contains("was started and did not complete");
+        assertThat(stoppedAfterTenMinutes(before).reason()).contains("switches the requests has not run");
+        assertThat(stoppedAfterTenMinutes(without).reason()).doesNotContain("requests");
+    }
+
+    private static FailoverResult stoppedAfterTenMinutes(TwoSites sites) {
+        Failover failover = sites.failover(
+                new ControllerProcess(),
+                new FailoverTerms(false, false, false, false, Duration.ofMinutes(20), Duration.ofHours(1)));
+        CompletableFuture<FailoverResult> result = failover.start();
+        sites.time.advance(Duration.ofMinutes(10));
+        failover.stop("ada");
+        return sites.end(result);
+    }
+
+    @Test
     void requestsThatDoNotFollowKeepTheOldPods() {
         TwoSites sites = new TwoSites(1, 4).app("cart", 3, 0, "1").settled();
         sites.requests = moves -> CompletableFuture.completedFuture("exit code 1");
