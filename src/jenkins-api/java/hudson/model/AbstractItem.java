@@ -1,5 +1,8 @@
 package hudson.model;
 
+import hudson.model.Item;
+import hudson.model.ItemGroup;
+
 import java.io.File;
 
 @SuppressWarnings("unchecked")
@@ -25,6 +28,11 @@ public abstract class AbstractItem extends Actionable implements Item {
 
     @Override
     public final String getUrl() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public String getShortUrl() {
         throw new UnsupportedOperationException();
     }
 

@@ -1,5 +1,8 @@
 package hudson.model;
 
+import hudson.model.ItemGroup;
+import hudson.model.ModelObject;
+
 import hudson.security.AccessControlled;
 import hudson.security.Permission;
 
@@ -9,6 +12,8 @@ public interface Item extends ModelObject, AccessControlled {
     String getFullName();
 
     String getUrl();
+
+    String getShortUrl();
 
     Permission CONFIGURE = null;
     Permission READ = null;

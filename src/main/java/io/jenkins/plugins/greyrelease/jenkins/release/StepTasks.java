@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import hudson.model.Item;
+import hudson.model.ItemGroup;
 import hudson.model.Run;
 import io.jenkins.plugins.greyrelease.jenkins.config.FoldersAbove;
 import io.jenkins.plugins.greyrelease.jenkins.config.GreyReleaseConfiguration;
@@ -45,6 +47,24 @@ public final class StepTasks {
     /** A reference to a run for steps. */
     public static RunRef ref(Run<?, ?> run) {
         String root = Jenkins.get().getRootUrl();
-        return new RunRef(run.getExternalizableId(), root == null ? "" : root + run.getUrl());
+        return new RunRef(run.getExternalizableId(), root == null ? "" : root + path(run));
+    }
+
+    /**
+     * The permanent path of a run, relative to the URL of Jenkins. {@code Run.getUrl()} and {@code Item.getUrl()}
+     * follow the current request instead, which may contain {@code lastBuild} or a user's private view.
+     */
+    public static String path(Run<?, ?> run) {
+        return path(run.getParent(), run.getNumber());
+    }
+
+    static String path(Item job, int number) {
+        StringBuilder path = new StringBuilder(job.getShortUrl()).append(number).append('/');
+        ItemGroup<?> group = job.getParent();
+        while (group instanceof Item folder) {
+            path.insert(0, folder.getShortUrl());
+            group = folder.getParent();
+        }
+        return group.getUrl() + path;
     }
 }

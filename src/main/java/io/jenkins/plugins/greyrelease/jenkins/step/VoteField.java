@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.jenkins.approval.ApprovalsMarkup;
 import io.jenkins.plugins.greyrelease.jenkins.approval.VoteOrigin;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
+import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs.Comment;
 import io.jenkins.plugins.greyrelease.step.approval.VoteRequest;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ public final class VoteField extends TextParameterDefinition {
 
     /** Where votes are sent to, below Jenkins' own URL. */
     public String getVotes() {
-        return Stapler.getCurrentRequest2().findAncestorObject(Run.class).getUrl() + "grey-approvals/vote";
+        return StepTasks.path(Stapler.getCurrentRequest2().findAncestorObject(Run.class)) + "grey-approvals/vote";
     }
 
     /** The label of the field. Blue Ocean sends no fields with a no. */
