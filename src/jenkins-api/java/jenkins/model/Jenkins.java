@@ -1,6 +1,7 @@
 package jenkins.model;
 
 import hudson.ProxyConfiguration;
+import hudson.init.InitMilestone;
 import hudson.model.Descriptor;
 import hudson.model.Item;
 import hudson.model.ItemGroup;
@@ -30,6 +31,15 @@ public class Jenkins implements ItemGroup<TopLevelItem>, AccessControlled {
     }
 
     public String getRootUrl() throws IllegalStateException {
+        throw new UnsupportedOperationException();
+    }
+
+    public InitMilestone getInitLevel() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public String getUrl() {
         throw new UnsupportedOperationException();
     }
 

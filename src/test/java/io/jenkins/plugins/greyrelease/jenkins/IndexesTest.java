@@ -6,7 +6,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import hudson.Extension;
+import hudson.init.Initializer;
 import io.jenkins.plugins.greyrelease.MainClasses;
+import io.jenkins.plugins.greyrelease.jenkins.config.CommitAuthors;
+import io.jenkins.plugins.greyrelease.jenkins.config.GreyReleaseConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +30,27 @@ class IndexesTest {
     @Test
     void everySymbolIsInItsIndex() throws IOException {
         assertThat(Files.readAllLines(SYMBOLS)).isEqualTo(annotated(Symbol.class));
+    }
+
+    @Test
+    void everyInitializerIsInItsIndex() throws IOException {
+        List<String> classes = OURS.stream()
+                .filter(each -> each.getMethods().stream().anyMatch(m -> m.isAnnotatedWith(Initializer.class)))
+                .map(JavaClass::getName)
+                .sorted()
+                .toList();
+
+        assertThat(Files.readAllLines(SYMBOLS.resolveSibling(Initializer.class.getName())))
+                .isNotEmpty()
+                .isEqualTo(classes);
+    }
+
+    /** Jenkins sorts the sections of its system page by descending ordinal. */
+    @Test
+    void theMainSectionOfTheSystemPageComesFirst() {
+        assertThat(GreyReleaseConfiguration.class.getAnnotation(Extension.class).ordinal())
+                .isGreaterThan(
+                        CommitAuthors.class.getAnnotation(Extension.class).ordinal());
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.kohsuke.stapler.verb.POST;
  * {@code unclassified: greyReleaseAuthors:} of Configuration as Code. Wrong entries are ignored, and the page reports
  * them.
  */
-@Extension
+@Extension(ordinal = -1) // below the main section on the system page
 @Symbol("greyReleaseAuthors")
 public class CommitAuthors extends GlobalConfiguration implements PersistentDescriptor {
     private volatile String names;

@@ -1,6 +1,8 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
 import hudson.Extension;
+import hudson.init.InitMilestone;
+import hudson.init.Initializer;
 import hudson.model.Item;
 import hudson.model.listeners.ItemListener;
 import jenkins.model.Jenkins;
@@ -12,6 +14,17 @@ public class FolderWatch extends ItemListener {
     @Override
     public void onLoaded() {
         ApprovedRestrictions.get().begin();
+    }
+
+    /**
+     * Jenkins does not call {@link #onLoaded} for a plugin that is installed without a restart. The first restriction
+     * that a user writes would then count as one from before the installation, and need no approval.
+     */
+    @Initializer(after = InitMilestone.JOB_CONFIG_ADAPTED)
+    public static void installedWithoutRestart() {
+        if (Jenkins.get().getInitLevel() == InitMilestone.COMPLETED) {
+            ApprovedRestrictions.get().begin();
+        }
     }
 
     /** Called for the moved item first, and then for everything in it. */
