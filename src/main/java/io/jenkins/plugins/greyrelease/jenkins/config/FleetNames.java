@@ -19,10 +19,13 @@ final class FleetNames {
     /**
      * The names for a field.
      *
-     * @param field one of {@link #FIELDS}
+     * @param field one of {@link #FIELDS}; there are no names for any other, or for null
      * @param job that is configured; null: none, then only administrators see names
      */
     static List<String> of(String field, Item job) {
+        if (field == null) {
+            return List.of();
+        }
         if (job == null ? !Jenkins.get().hasPermission(Jenkins.ADMINISTER) : !job.hasPermission(Item.CONFIGURE)) {
             return List.of();
         }
