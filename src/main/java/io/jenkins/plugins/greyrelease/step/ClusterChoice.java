@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.step;
 
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSelection;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import java.util.ArrayList;
@@ -34,6 +35,9 @@ public final class ClusterChoice {
             });
         }
         return members.thenApply(list -> {
+            if (selected.isEmpty()) {
+                throw new RefusedException(ClusterSelection.NO_CLUSTERS);
+            }
             if (list.stream().allMatch(member -> fleet.hidden().contains(member.name()))) {
                 throw new UnknownAppException("no cluster of the fleet runs deployment/" + app + " in namespace "
                         + namespace + "; check both names. The fleet has " + fleet.shown());
@@ -53,10 +57,8 @@ public final class ClusterChoice {
                 .filter(name -> !fleet.hidden().contains(name))
                 .toList();
         if (known.size() < members.size()) {
-            throw new RefusedException("these are not all clusters that are meant where none is named, and the folders"
-                    + " above this job allow no others: " + String.join(", ", known)
-                    + "; name in 'clusters' which it is"
-                    + " for");
+            throw new RefusedException("'clusters' is not set, so this step would also use clusters that the folders"
+                    + " above this job do not allow. Set 'clusters' to one or more of: " + String.join(", ", known));
         }
         return List.copyOf(members);
     }
@@ -76,7 +78,7 @@ public final class ClusterChoice {
         if (open.stream().allMatch(member -> fleet.hidden().contains(member.name()))) {
             throw new RefusedException(
                     selected.isEmpty()
-                            ? "the fleet has no clusters"
+                            ? ClusterSelection.NO_CLUSTERS
                             : "namespace " + namespace + " is open in no cluster of the fleet " + fleet.shown()
                                     + "; add it to their 'namespaces'");
         }

@@ -8,7 +8,7 @@ import java.util.function.Function;
 /** The part of the fleet that a run may know: clusters that it may not use are hidden, even their names. */
 public final class KnownFleet {
     /** Stands for any cluster: the rules' answer about it says what is allowed. */
-    private static final String ANY = "any";
+    public static final String ANY = "*";
 
     private KnownFleet() {}
 

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
+import io.jenkins.plugins.greyrelease.step.KnownFleet;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,6 +34,7 @@ record ReleaseScope(List<String> clusters, List<String> namespaces) {
      *
      * @param folder its full name
      * @param scopes of the folder; none: it allows no release at all
+     * @param namespace empty: all namespaces
      * @param clusters where the release goes
      * @return a sentence for each cluster that it may not go to
      */
@@ -41,8 +43,7 @@ record ReleaseScope(List<String> clusters, List<String> namespaces) {
         List<String> problems = new ArrayList<>();
         for (ClusterSpec cluster : clusters) {
             if (scopes.stream().noneMatch(scope -> scope.allows(cluster, namespace))) {
-                problems.add("folder '" + folder + "' allows no release to cluster '" + cluster.name()
-                        + "' in namespace '" + namespace + "'; it allows "
+                problems.add(denial(folder, cluster.name(), namespace)
                         + (scopes.isEmpty()
                                 ? "none at all"
                                 : String.join(
@@ -51,5 +52,14 @@ record ReleaseScope(List<String> clusters, List<String> namespaces) {
             }
         }
         return problems;
+    }
+
+    /** The message up to the list of what the folder allows. */
+    private static String denial(String folder, String cluster, String namespace) {
+        String where = namespace.isEmpty() ? "all namespaces" : "namespace '" + namespace + "'";
+        return cluster.equals(KnownFleet.ANY)
+                ? "there is no cluster in which this job may use " + where + ": folder '" + folder + "' allows "
+                : "folder '" + folder + "' does not allow its jobs to use " + where + " of cluster '" + cluster
+                        + "'; it allows ";
     }
 }

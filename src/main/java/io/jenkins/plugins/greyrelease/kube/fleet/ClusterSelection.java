@@ -11,6 +11,10 @@ import java.util.stream.Collectors;
 
 /** Selects clusters by name and label. */
 public final class ClusterSelection {
+    /** The problem of an empty fleet, and where to add clusters. */
+    public static final String NO_CLUSTERS = "the fleet has no clusters. In Jenkins, add them under Manage Jenkins >"
+            + " System > Grey Release; for the grey command, in fleet.yaml";
+
     private ClusterSelection() {}
 
     /**
@@ -60,7 +64,7 @@ public final class ClusterSelection {
     private static String unknown(List<ClusterSpec> known, String name) {
         List<String> names = known.stream().map(ClusterSpec::name).toList();
         if (names.isEmpty()) {
-            return "is not known: the fleet has no clusters";
+            return "is not known: " + NO_CLUSTERS;
         }
         return "is no cluster of the fleet" + ProcessNames.hint(name, names) + " (known: " + listed(names) + ")";
     }

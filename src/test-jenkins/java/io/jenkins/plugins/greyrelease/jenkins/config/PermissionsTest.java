@@ -108,7 +108,7 @@ class PermissionsTest {
         restrict(inner, new ReleaseRestriction(List.of(new ReleaseRule())));
         assertEquals(List.of(), FoldersAbove.problems(job, "shop", List.of("own"), List.of()));
         assertEquals(
-                List.of("folder 'outer' allows no release to cluster 'own' in namespace 'web'; it allows every cluster"
+                List.of("folder 'outer' does not allow its jobs to use namespace 'web' of cluster 'own'; it allows every cluster"
                         + " in namespace shop"),
                 FoldersAbove.problems(job, "web", List.of("own"), List.of()));
     }

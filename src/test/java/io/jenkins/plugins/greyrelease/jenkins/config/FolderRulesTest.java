@@ -61,7 +61,8 @@ class FolderRulesTest {
         assertThat(under(folder("team", "test")).problems(DOCKERFILE, BOUND))
                 .singleElement()
                 .asString()
-                .startsWith("folder 'team' allows no release to cluster 'build-a' in namespace 'image-builds'");
+                .startsWith(
+                        "folder 'team' does not allow its jobs to use namespace 'image-builds' of cluster 'build-a'");
         FolderRules before = under(folder("team", Standing.EARLIER, List.of(), List.of()));
         assertThat(before.problems(DOCKERFILE, OPEN)).isEmpty();
         Wish named = new Wish(DOCKERFILE.namespace(), DOCKERFILE.clusters(), List.of());

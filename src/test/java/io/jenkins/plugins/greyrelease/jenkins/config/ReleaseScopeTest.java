@@ -1,9 +1,15 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
+import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetReader;
+import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
+import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.FakeHost;
+import io.jenkins.plugins.greyrelease.step.KnownFleet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -37,8 +43,9 @@ class ReleaseScopeTest {
                         "web",
                         new ReleaseScope(List.of("stage:test"), List.of()),
                         new ReleaseScope(List.of(), List.of("shop", "pay"))))
-                .containsExactly("folder 'shop' allows no release to cluster 'gd9-a' in namespace 'web'; it allows"
-                        + " stage:test in every namespace; every cluster in namespace shop, pay");
+                .containsExactly(
+                        "folder 'shop' does not allow its jobs to use namespace 'web' of cluster 'gd9-a'; it allows"
+                                + " stage:test in every namespace; every cluster in namespace shop, pay");
         assertThat(problems("web", new ReleaseScope(List.of("gd9"), List.of()))).hasSize(2);
     }
 
@@ -49,6 +56,53 @@ class ReleaseScopeTest {
                 .first()
                 .asString()
                 .isEqualTo(
-                        "folder 'shop' allows no release to cluster 'gd9-a' in namespace 'web'; it allows none at all");
+                        "folder 'shop' does not allow its jobs to use namespace 'web' of cluster 'gd9-a'; it allows none at all");
+    }
+
+    @Test
+    void aStepWithoutANamespaceNeedsAllOfThem() {
+        assertThat(problems("", new ReleaseScope(List.of(), List.of("shop"))))
+                .first()
+                .isEqualTo("folder 'shop' does not allow its jobs to use all namespaces of cluster 'gd9-a'; it allows"
+                        + " every cluster in namespace shop");
+    }
+
+    private static Fleet visible(String namespace) {
+        List<ReleaseScope> scopes = List.of(new ReleaseScope(List.of("b"), List.of("shop")));
+        return KnownFleet.of(
+                FakeHost.clusters(new VirtualTime(), "shop/cart").fleet().fleet(),
+                List.of(),
+                names -> ReleaseScope.problems(
+                        "team",
+                        scopes,
+                        namespace,
+                        names.stream().map(ClusterSpec::simulated).toList()));
+    }
+
+    @Test
+    void aJobThatMayUseNoClusterLearnsWhatIsAllowed() {
+        assertThatThrownBy(() -> visible("web"))
+                .hasMessage("there is no cluster in which this job may use namespace 'web': folder 'team' allows b in"
+                        + " namespace shop");
+    }
+
+    @Test
+    void aJobThatMayUseSomeClustersIsAskedToNameThem() {
+        assertThatThrownBy(() -> ClusterChoice.open(visible("shop"), List.of(), "shop"))
+                .hasMessage("'clusters' is not set, so this step would also use clusters that the folders above this"
+                        + " job do not allow. Set 'clusters' to one or more of: b");
+    }
+
+    @Test
+    void anEmptyFleetSaysWhereClustersAreAdded() {
+        Fleet empty = new Fleet(List.of());
+
+        assertThatThrownBy(() -> ClusterChoice.open(empty, List.of(), "shop"))
+                .hasMessageContaining("Manage Jenkins > System > Grey Release");
+        assertThatThrownBy(() -> ClusterChoice.open(empty, List.of("a"), "shop"))
+                .hasMessageContaining("Manage Jenkins > System > Grey Release");
+        assertThatThrownBy(() ->
+                        ClusterChoice.running(empty, List.of(), "shop", "cart").join())
+                .hasMessageContaining("Manage Jenkins > System > Grey Release");
     }
 }
