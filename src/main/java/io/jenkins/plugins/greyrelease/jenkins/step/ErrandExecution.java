@@ -112,7 +112,7 @@ final class ErrandExecution extends StepExecution {
     }
 
     private void finish(StepOutcome outcome) {
-        surroundings().finish(outcome, block.failure().orElse(null), stopped);
+        surroundings().finishTask(outcome, block.failure().orElse(null), stopped);
     }
 
     /** Jenkins saves the pipeline on another thread, while the step may store texts: so this is synchronized. */
@@ -152,7 +152,7 @@ final class ErrandExecution extends StepExecution {
     private final class Lent implements RunCallbacks {
         @Override
         public void log(String line) {
-            surroundings().log(line);
+            surroundings().log(arguments, line);
         }
 
         @Override

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jenkinsci.plugins.workflow.actions.BodyInvocationAction;
+import org.jenkinsci.plugins.workflow.actions.ThreadNameAction;
 import org.jenkinsci.plugins.workflow.actions.WarningAction;
 import org.jenkinsci.plugins.workflow.graph.BlockEndNode;
 import org.jenkinsci.plugins.workflow.graph.FlowNode;
@@ -55,17 +56,31 @@ record PipelineStepContext(StepContext context, String step) {
         }
     }
 
+    /**
+     * Logs a line of a step that has these arguments. The lines of parallel branches mix, so there it names the app.
+     */
+    void log(Map<String, Object> arguments, String line) {
+        Object app = arguments.get("app");
+        log(app != null && isInParallel() ? "[" + app + "] " + line : line);
+    }
+
+    private boolean isInParallel() {
+        try {
+            return context.get(FlowNode.class).getEnclosingBlocks().stream()
+                    .anyMatch(block -> block.getAction(ThreadNameAction.class) != null);
+        } catch (IOException | InterruptedException e) {
+            LOGGER.log(Level.WARNING, e, () -> "Could not determine whether " + step + " runs in a parallel branch");
+            return false;
+        }
+    }
+
     CompletableFuture<String> readFile(String path) {
         return CompletableFuture.supplyAsync(() -> read(path), Computer.threadPoolForRemoting);
     }
 
     private String read(String path) {
         try {
-            return WorkspaceFiles.read(
-                    context.get(FilePath.class),
-                    path,
-                    "put " + step + " into node { }"
-                            + (step.equals("canaryBatch") ? ", or give 'image' instead of 'manifest'" : ""));
+            return WorkspaceFiles.read(context.get(FilePath.class), path, "put " + step + " into node { }");
         } catch (IOException | InterruptedException e) {
             throw new RefusedException("'" + path + "' cannot be read from the workspace: " + e.getMessage());
         }
@@ -237,6 +252,19 @@ record PipelineStepContext(StepContext context, String step) {
         }
     }
 
+    /**
+     * Ends the step of a task, as {@link #finish} does. The task's message says in which state it leaves the clusters,
+     * so it is logged if the step ends with the exception of Jenkins or of the block instead.
+     */
+    void finishTask(StepOutcome outcome, Throwable fromBlock, Throwable stopped) {
+        boolean isAborted = outcome.status() == StepOutcome.Status.ABORTED;
+        if ((isAborted || outcome.status() == StepOutcome.Status.FAILURE)
+                && foreign(isAborted, fromBlock, stopped).isPresent()) {
+            log(step + ": " + outcome.message());
+        }
+        finish(outcome, fromBlock, stopped);
+    }
+
     /** Shows the moves of a failover on the page of the run. */
     void show(List<MoveProgress> moves) {
         try {
@@ -264,12 +292,17 @@ record PipelineStepContext(StepContext context, String step) {
 
     /** The exception to end the step with. If the block caused the end, it is the block's own exception. */
     private static Throwable thrown(String message, boolean aborted, Throwable fromBlock, Throwable stopped) {
+        return foreign(aborted, fromBlock, stopped)
+                .orElseGet(() -> aborted
+                        ? new FlowInterruptedException(Result.ABORTED, true, new Interrupted(message))
+                        : new AbortException(message));
+    }
+
+    /** The exception of the block or of Jenkins that caused the end; empty if the step itself did. */
+    private static Optional<Throwable> foreign(boolean aborted, Throwable fromBlock, Throwable stopped) {
         if (fromBlock != null && fromBlock instanceof FlowInterruptedException == aborted) {
-            return fromBlock;
+            return Optional.of(fromBlock);
         }
-        if (!aborted) {
-            return new AbortException(message);
-        }
-        return stopped != null ? stopped : new FlowInterruptedException(Result.ABORTED, true, new Interrupted(message));
+        return aborted ? Optional.ofNullable(stopped) : Optional.empty();
     }
 }

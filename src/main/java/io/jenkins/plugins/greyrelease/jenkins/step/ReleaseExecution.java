@@ -116,7 +116,7 @@ final class ReleaseExecution extends StepExecution {
     private final class Waiting implements RunCallbacks {
         @Override
         public void log(String line) {
-            surroundings().log(line);
+            surroundings().log(arguments, line);
         }
 
         @Override
