@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import io.jenkins.plugins.greyrelease.step.StopCauses;
 import java.util.Collection;
 import java.util.stream.Collectors;
 import jenkins.model.CauseOfInterruption;
@@ -10,7 +11,7 @@ public final class InterruptionCauses {
     private InterruptionCauses() {}
 
     /**
-     * A user's id, or Jenkins' own description of another cause.
+     * A user's id, or a noun for another cause.
      *
      * @param otherwise the text if there is no cause
      */
@@ -25,11 +26,17 @@ public final class InterruptionCauses {
         return causes.isEmpty()
                 ? otherwise
                 : causes.stream()
-                        .map(cause -> words(cause) + (cause instanceof UserInterruption ? " aborted the run" : ""))
+                        .map(cause -> cause instanceof UserInterruption user
+                                ? user.getUserId() + " aborted the run"
+                                : cause.getShortDescription())
                         .collect(Collectors.joining(", "));
     }
 
     private static String words(CauseOfInterruption cause) {
-        return cause instanceof UserInterruption user ? user.getUserId() : cause.getShortDescription();
+        if (cause instanceof UserInterruption user) {
+            return user.getUserId();
+        }
+        String description = String.valueOf(cause.getShortDescription());
+        return StopCauses.noun(description).orElse("Jenkins (" + description + ")");
     }
 }

@@ -127,7 +127,7 @@ final class ApprovalExecution extends StepExecution {
             waiting = approval;
             approval.start().whenComplete(this::ended);
             if (stopped != null) {
-                approval.withdraw(Interrupted.words(stopped));
+                approval.withdraw(Interrupted.sentence(stopped));
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             getContext().onFailure(e);
@@ -148,7 +148,7 @@ final class ApprovalExecution extends StepExecution {
         stopped = cause;
         RunApproval approval = waiting;
         if (approval != null) {
-            Computer.threadPoolForRemoting.execute(() -> approval.withdraw(Interrupted.words(cause)));
+            Computer.threadPoolForRemoting.execute(() -> approval.withdraw(Interrupted.sentence(cause)));
         }
     }
 

@@ -38,8 +38,10 @@ final class Interrupted extends CauseOfInterruption {
     }
 
     /** The same as a whole sentence. */
-    static String sentence(FlowInterruptedException cause) {
-        return InterruptionCauses.sentence(cause.getCauses(), message(cause));
+    static String sentence(Throwable cause) {
+        return cause instanceof FlowInterruptedException interrupted
+                ? InterruptionCauses.sentence(interrupted.getCauses(), message(cause))
+                : message(cause);
     }
 
     private static String message(Throwable cause) {

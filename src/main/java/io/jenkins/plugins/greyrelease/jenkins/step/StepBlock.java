@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
+import io.jenkins.plugins.greyrelease.step.StopCauses;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
@@ -167,7 +168,7 @@ final class StepBlock implements Serializable {
             unwanted = true;
             if (body != null) {
                 body.cancel(new FlowInterruptedException(
-                        Result.ABORTED, false, new Interrupted("nothing depends on this check any more")));
+                        Result.ABORTED, false, new Interrupted(StopCauses.CHECK_NOT_NEEDED)));
             }
         }
     }

@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.Interruption;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
+import io.jenkins.plugins.greyrelease.step.StopCauses;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
@@ -91,7 +92,7 @@ final class ReleaseSteps {
     }
 
     private static void run(StepContext context, StepHost host, ReleaseRun run) {
-        context.onStop(interruption -> run.abort(interruption.getMessage()));
+        context.onStop(interruption -> run.abort(StopCauses.nounOrSame(interruption.getMessage())));
         CompletableFuture.completedFuture(run)
                 .thenCompose(ReleaseRun::start)
                 .whenCompleteAsync((outcome, broken) -> PluginStep.end(host, outcome, broken), host.pipeline());

@@ -26,6 +26,7 @@ import io.jenkins.plugins.greyrelease.step.RunReleases;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
+import io.jenkins.plugins.greyrelease.step.StopCauses;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalHost;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalNotes;
@@ -287,8 +288,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
         verdict.whenComplete((answer, failure) -> {
             if (verdict.isCancelled()) {
                 pipeline()
-                        .execute(() -> run.cancel(
-                                new Interruption(BuildResult.ABORTED, "nothing depends on this check any more")));
+                        .execute(() -> run.cancel(new Interruption(BuildResult.ABORTED, StopCauses.CHECK_NOT_NEEDED)));
             }
         });
     }

@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepTask;
+import io.jenkins.plugins.greyrelease.step.StopCauses;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import java.util.Map;
@@ -41,7 +42,7 @@ final class TaskStep extends PluginStep {
             context.checksNothing();
         }
         TaskRunner work = new TaskRunner(task, host, TaskRunner.Rules.NONE);
-        context.onStop(interruption -> work.stop(interruption.getMessage()));
+        context.onStop(interruption -> work.stop(StopCauses.nounOrSame(interruption.getMessage())));
         host.start(work).whenCompleteAsync((outcome, broken) -> end(host, outcome, broken), host.pipeline());
     }
 }
