@@ -173,11 +173,14 @@ class RollbackTest {
                 .spec(List.copyOf(rig.clusters.keySet()));
         Release back = rig.start(spec);
         rig.until(() -> rig.clusters.keySet().stream().allMatch(cluster -> rig.pods(cluster, "cart:v1") > 0));
-        assertThat(rig.said("CLUSTER_DONE sh1-a cart runs the new version")
+        assertThat(rig.said("CLUSTER_DONE sh1-a cart runs the restored version")
                         && back.result().isDone())
                 .as("all of them before the first has ended")
                 .isFalse();
         assertThat(rig.end(back).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
+        assertThat(rig.said("CLUSTER_DONE sh1-a cart runs the restored version"))
+                .isTrue();
+        assertThat(rig.said("release " + back.id() + ": RESTORED")).isTrue();
         rig.settled();
         rig.clusters.keySet().forEach(cluster -> rig.assertClean(cluster, "cart", "cart:v1", 3));
     }

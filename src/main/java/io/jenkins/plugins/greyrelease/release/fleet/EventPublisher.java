@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.state.CommandAnswer;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseBeginning;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
+import io.jenkins.plugins.greyrelease.release.state.RollbackTexts;
 import io.jenkins.plugins.greyrelease.release.version.RolledBackVersion;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.temporal.ChronoUnit;
@@ -43,12 +44,14 @@ final class EventPublisher {
     private final Scheduler scheduler;
     private final ReleaseHooks hooks;
     private final ReleaseLog log;
+    private final boolean isRollback;
     private final Map<String, ReleaseRecord> records = new TreeMap<>();
     private String release = "";
 
     private volatile List<ReleaseEvent> soFar = List.of();
 
-    EventPublisher(Scheduler scheduler, ReleaseHooks hooks, ReleaseLog log) {
+    EventPublisher(Scheduler scheduler, ReleaseHooks hooks, ReleaseLog log, boolean isRollback) {
+        this.isRollback = isRollback;
         this.scheduler = scheduler;
         this.hooks = hooks;
         this.log = log;
@@ -87,7 +90,10 @@ final class EventPublisher {
      * @param takenBack what the record of a cluster keeps about a version that was rolled back there
      */
     void end(ReleaseResult result, Function<String, Optional<ObjectNode>> takenBack) {
-        String text = "release " + result.release() + ": " + result.outcome() + ReleaseReports.suffix(result.reason());
+        String outcome = isRollback
+                ? RollbackTexts.word(result.outcome())
+                : result.outcome().name();
+        String text = "release " + result.release() + ": " + outcome + ReleaseReports.suffix(result.reason());
         ReleaseEvent event = new ReleaseEvent(scheduler.now(), Kind.ENDED, Optional.empty(), 0, text);
         tell(event);
         records.forEach(
@@ -96,7 +102,8 @@ final class EventPublisher {
 
     /** Publishes an event in one cluster; batch 0: none. */
     void say(Kind kind, String cluster, int batch, String text) {
-        ReleaseEvent event = new ReleaseEvent(scheduler.now(), kind, Optional.of(cluster), batch, text);
+        String shown = isRollback && kind == Kind.CLUSTER_DONE ? RollbackTexts.clusterDone(text) : text;
+        ReleaseEvent event = new ReleaseEvent(scheduler.now(), kind, Optional.of(cluster), batch, shown);
         if (TOLD_VOTERS.contains(kind)) {
             List<ReleaseEvent> all = new ArrayList<>(soFar);
             all.add(event);

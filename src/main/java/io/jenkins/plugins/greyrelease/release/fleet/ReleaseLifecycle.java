@@ -72,7 +72,8 @@ final class ReleaseLifecycle implements Release {
         this.spec = spec;
         this.hooks = hooks;
         this.log = new ReleaseLog(spec, hooks.by());
-        this.publisher = new EventPublisher(engine.scheduler(), hooks, log);
+        this.publisher =
+                new EventPublisher(engine.scheduler(), hooks, log, spec.change() instanceof ReleaseSpec.Change.Earlier);
         this.early = new PendingCommands(spec.app());
         this.serial = new SerialExecutor(engine.scheduler(), this::broken);
         this.parts = new RunningRelease.Parts(engine, serial, publisher, hooks, new Reopening());

@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.RecordedEvent;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseBeginning;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseOrigin;
+import io.jenkins.plugins.greyrelease.release.state.RollbackTexts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -160,7 +161,9 @@ public record PastRelease(
         return words.matches()
                 ? Optional.of(new End(
                         event.at(),
-                        words.group(1).toLowerCase(Locale.ROOT).replace('_', '-'),
+                        RollbackTexts.outcome(words.group(1))
+                                .toLowerCase(Locale.ROOT)
+                                .replace('_', '-'),
                         Optional.ofNullable(words.group(2)).orElse("")))
                 : Optional.empty();
     }

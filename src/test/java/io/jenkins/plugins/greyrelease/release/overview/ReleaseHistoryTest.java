@@ -112,6 +112,20 @@ class ReleaseHistoryTest {
         assertThat(versions.apps()).hasSize(2);
     }
 
+    @Test
+    void aFinishedRollbackHasTheSameOutcomeWithEitherWord() {
+        String lines = """
+                {"at":"2026-01-05T10:00:01Z","release":"old11","kind":"ENDED","text":"release old11: RELEASED"}
+                {"at":"2026-01-06T10:00:01Z","release":"new22","kind":"ENDED","text":"release new22: RESTORED"}
+                """;
+        AppRecord record = AppRecord.of(
+                new ConfigMapBuilder().addToData(ReleaseRecord.EVENTS, lines).build());
+
+        assertThat(PastRelease.of(CART, Map.of("gd9-a", record)))
+                .extracting(release -> release.end().orElseThrow().outcome())
+                .containsExactly("released", "released");
+    }
+
     /** The lines are those that version da4ad3d wrote; of a full record the oldest are gone, and one was edited. */
     @Test
     void readsRecordsOfEarlierVersionsAndFullOnes() {
