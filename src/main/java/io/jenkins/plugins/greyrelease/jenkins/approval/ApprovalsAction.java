@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.approval;
 
+import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
 import hudson.model.Run;
 import hudson.model.User;
 import hudson.security.csrf.CrumbIssuer;
@@ -126,7 +127,9 @@ public class ApprovalsAction implements RunAction2, StaplerProxy {
     /** The page's content. */
     public String markup(StaplerRequest2 request) {
         CrumbIssuer issuer = Jenkins.get().getCrumbIssuer();
-        return new ApprovalsMarkup(PageReader.current())
+        // Approval ids repeat in each run, so a form relative to lastBuild could approve a run that started later.
+        String voteUrl = request.getContextPath() + "/" + StepTasks.path(run) + getUrlName() + "/vote";
+        return new ApprovalsMarkup(PageReader.current(), voteUrl)
                 .page(
                         approvals(),
                         approval -> OpenApprovals.get()

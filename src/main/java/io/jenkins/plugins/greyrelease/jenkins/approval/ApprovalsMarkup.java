@@ -46,10 +46,17 @@ public final class ApprovalsMarkup {
     private static final Pattern ADDRESS = Pattern.compile("https?://[^\\s<>\"]+[^\\s<>\".,;:!?)]");
 
     private final PageReader reader;
+    private final String voteUrl;
 
     /** @param reader of the page */
     public ApprovalsMarkup(PageReader reader) {
+        this(reader, "vote");
+    }
+
+    /** @param voteUrl where the forms of the page send votes */
+    ApprovalsMarkup(PageReader reader, String voteUrl) {
         this.reader = reader;
+        this.voteUrl = voteUrl;
     }
 
     /** For the build page: a line for each. */
@@ -125,7 +132,7 @@ public final class ApprovalsMarkup {
 
     private ContainerTag<?> ballot(Approval approval, DomContent proof) {
         return form().withMethod("post")
-                .withAction("vote")
+                .withAction(voteUrl)
                 .withClass("grey-controls")
                 .with(
                         proof,

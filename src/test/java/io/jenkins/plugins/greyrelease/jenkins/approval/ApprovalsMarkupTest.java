@@ -88,4 +88,13 @@ class ApprovalsMarkupTest {
         assertThat(ApprovalsMarkup.json(List.of(over), KNOWN))
                 .contains("\"briefing\":[\"new: <i>all</i>\",\"1 commit\"]");
     }
+
+    @Test
+    void theFormSendsVotesToTheUrlOfItsOwnRun() {
+        ApprovalsMarkup markup = new ApprovalsMarkup(
+                new PageReader(Language.ENGLISH, ZoneId.of("UTC")), "/ci/job/shop/7/grey-approvals/vote");
+
+        assertThat(markup.page(List.of(with("alice")), approval -> true, KNOWN, "crumb", "c1"))
+                .contains("action=\"/ci/job/shop/7/grey-approvals/vote\"");
+    }
 }
