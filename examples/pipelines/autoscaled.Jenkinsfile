@@ -9,7 +9,8 @@ node {
         namespace: 'shop',
         image: 'harbor.test.example/shop/search:2.0',
         clusters: ['gd9-a', 'nh-a'],
-        batches: [1, '50%', 'rest']) {
+        batches: [1, '50%', 'rest'],
+        failOnUnstable: true) {
       sleep time: 3, unit: 'MINUTES'
       sh './smoke-test.sh'
     }

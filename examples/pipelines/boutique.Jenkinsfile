@@ -11,7 +11,8 @@ for (service in ['cartservice', 'frontend']) {
         image: "harbor.test.example/boutique/${service}:2.0",
         clusters: clusters,
         batches: [1, 'rest'],
-        spread: 'fill') {
+        spread: 'fill',
+        failOnUnstable: true) {
       node {
         sh './smoke-test.sh'
       }

@@ -3,6 +3,6 @@ node {
   capacityAdvice(namespace: 'shop', report: ['capacity.html', 'capacity.csv'])
   archiveArtifacts('capacity.*')
 }
-capacityAdvice(apply: 'shop/cart') {
+capacityAdvice(apply: 'shop/cart', failOnUnstable: true) {
   metricGate('errors')
 }

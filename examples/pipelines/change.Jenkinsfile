@@ -10,7 +10,8 @@ canaryBatch(
     namespace: 'shop',
     image: 'harbor.test.example/shop/cart:2.0',
     clusters: ['gd9-a'],
-    batches: [1, 'rest']) {
+    batches: [1, 'rest'],
+    failOnUnstable: true) {
   jiraChange issue: change.issue, require: ['In Progress'] // somebody may have stopped it in Jira
   node {
     sh './smoke-test.sh'

@@ -15,7 +15,8 @@ pipeline {
             namespace: 'shop',
             image: "harbor.test.example/shop/cart:${params.VERSION}",
             clusters: ['gd9-a', 'gd9-b'],
-            batches: [1, '50%', 'rest']) {
+            batches: [1, '50%', 'rest'],
+            failOnUnstable: true) {
           sh './smoke-test.sh'
         }
       }

@@ -7,7 +7,8 @@ node {
         image: 'harbor.test.example/shop/cart:2.0',
         clusters: ['gd9-a', 'gd9-b', 'nh-a'],
         batches: ['10%', '40%', 'rest'],
-        spread: 'even') {
+        spread: 'even',
+        failOnUnstable: true) {
       sh './smoke-test.sh'
     }
   }

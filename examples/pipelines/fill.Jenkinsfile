@@ -7,7 +7,8 @@ node {
         image: 'harbor.test.example/shop/cart:2.0',
         clusters: ['gd9-a', 'gd9-b'],
         batches: [2, 10, 'rest'],
-        spread: 'fill') {
+        spread: 'fill',
+        failOnUnstable: true) {
       sh './smoke-test.sh'
     }
   }

@@ -10,7 +10,8 @@ pipeline {
             namespace: 'shop',
             image: 'harbor.test.example/shop/cart:2.0',
             clusters: ['gd9-a', 'nh-a'],
-            batches: [1, 'rest']) {
+            batches: [1, 'rest'],
+            failOnUnstable: true) {
           sh './smoke-test.sh'
         }
       }

@@ -16,7 +16,8 @@ stage('Release') {
       image: 'harbor.test.example/shop/cart:2.0',
       clusters: clusters,
       batches: [1, 4, 5],
-      soak: '1m') {
+      soak: '1m',
+      failOnUnstable: true) {
     node {
       sh "./smoke-test.sh --cluster ${env.GREY_CLUSTER} --pods '${env.GREY_SELECTOR}'"
     }

@@ -23,7 +23,8 @@ stage('Release') {
       namespace: 'shop',
       image: there.gd9,
       clusters: ['stage:prod'],
-      batches: [1, '50%', 'rest']) {
+      batches: [1, '50%', 'rest'],
+      failOnUnstable: true) {
     node {
       sh './smoke-test.sh'
     }

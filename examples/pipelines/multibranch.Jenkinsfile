@@ -26,7 +26,8 @@ pipeline {
             namespace: 'shop',
             image: env.IMAGE,
             clusters: ['gd9-a', 'gd9-b', 'nh-a'],
-            batches: [1, '50%', 'rest']) {
+            batches: [1, '50%', 'rest'],
+            failOnUnstable: true) {
           node('') { // any agent; Declarative requires a label
             sh "./smoke-test.sh --cluster ${env.GREY_CLUSTER}"
           }

@@ -5,7 +5,8 @@ canaryBatch(
     image: 'harbor.test.example/shop/cart:2.0',
     clusters: ['gd9-a'],
     batches: [1, 'rest'],
-    soak: '2m') {
+    soak: '2m',
+    failOnUnstable: true) {
   node {
     sh './smoke-test.sh'
   }

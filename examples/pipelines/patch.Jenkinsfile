@@ -6,7 +6,8 @@ node {
         namespace: 'shop',
         patch: 'examples/pipelines/patch/memory.yaml',
         clusters: ['gd9-a', 'gd9-b'],
-        batches: [1, 'rest']) {
+        batches: [1, 'rest'],
+        failOnUnstable: true) {
       sh './smoke-test.sh'
     }
   }

@@ -2,7 +2,7 @@
 node {
   def found = rackSpread(label: 'topology.kubernetes.io/zone', share: 40)
   echo "${found.apps.size()} apps stand too close"
-  rackSpread(apply: 'shop/cart', label: 'topology.kubernetes.io/zone', batches: [1, 'rest']) {
+  rackSpread(apply: 'shop/cart', label: 'topology.kubernetes.io/zone', batches: [1, 'rest'], failOnUnstable: true) {
     sh './smoke-test.sh'
   }
 }

@@ -6,7 +6,8 @@ node {
         namespace: 'shop',
         image: 'harbor.test.example/shop/cart:2.0',
         clusters: ['gd9-a', 'gd9-b'],
-        batches: [2, 'rest']) {
+        batches: [2, 'rest'],
+        failOnUnstable: true) {
       sh './smoke-test.sh'
     }
   }

@@ -8,7 +8,8 @@ def call(Map given) {
       image: given.image,
       clusters: clusters,
       batches: given.batches ?: [1, '50%', 'rest'],
-      soak: '1m') {
+      soak: '1m',
+      failOnUnstable: true) {
     node {
       sh "./smoke-test.sh --cluster ${env.GREY_CLUSTER} --pods '${env.GREY_SELECTOR}'"
     }
