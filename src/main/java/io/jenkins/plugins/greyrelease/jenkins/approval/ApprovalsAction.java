@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.jenkins.approval;
 
-import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
 import hudson.model.Run;
 import hudson.model.User;
 import hudson.security.csrf.CrumbIssuer;
@@ -11,6 +10,7 @@ import io.jenkins.plugins.greyrelease.jenkins.config.GreyPermissions;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
+import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,8 +31,11 @@ import org.kohsuke.stapler.verb.POST;
  * as JSON. Thread-safe.
  */
 public class ApprovalsAction implements RunAction2, StaplerProxy {
-    /** JSON by the approval's id, since Jenkins cannot store Java records. */
-    private final Map<String, String> records = new LinkedHashMap<>();
+    /**
+     * JSON by the approval's id, since Jenkins cannot store Java records. The map is replaced and never changed,
+     * because Jenkins may be iterating over it to save the run on another thread.
+     */
+    private volatile Map<String, String> records = new LinkedHashMap<>();
 
     private transient Run<?, ?> run;
 
@@ -62,22 +65,18 @@ public class ApprovalsAction implements RunAction2, StaplerProxy {
         run.save();
     }
 
-    private void put(Approval approval) {
-        synchronized (records) {
-            records.put(approval.id(), ApprovalJson.write(approval));
-        }
+    private synchronized void put(Approval approval) {
+        Map<String, String> changed = new LinkedHashMap<>(records);
+        changed.put(approval.id(), ApprovalJson.write(approval));
+        records = changed;
     }
 
     private Optional<Approval> record(String id) {
-        synchronized (records) {
-            return Optional.ofNullable(records.get(id)).map(ApprovalJson::read);
-        }
+        return Optional.ofNullable(records.get(id)).map(ApprovalJson::read);
     }
 
     private List<Approval> approvals() {
-        synchronized (records) {
-            return records.values().stream().map(ApprovalJson::read).toList();
-        }
+        return records.values().stream().map(ApprovalJson::read).toList();
     }
 
     @Override
