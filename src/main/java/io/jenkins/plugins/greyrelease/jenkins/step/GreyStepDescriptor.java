@@ -139,8 +139,7 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
     }
 
     @Override
-    public final Map<String, Object> customInstantiate(Map<String, Object> given) {
-        Map<String, Object> arguments = named(given);
+    public final Map<String, Object> customInstantiate(Map<String, Object> arguments) {
         List<String> unknown = arguments.keySet().stream()
                 .filter(name -> !name.equals(UNNAMED) && !spec.names().contains(name))
                 .toList();
@@ -152,19 +151,6 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
         String carrier = spec.names().get(0);
         known.put(carrier, new Unknown(unknown, known.get(carrier)));
         return known;
-    }
-
-    /**
-     * If a step has only one parameter and the call does not name exactly that one, Jenkins passes all named arguments
-     * as its value.
-     */
-    private Map<String, Object> named(Map<String, Object> given) {
-        if (spec.names().size() == 1 && given.get(spec.names().get(0)) instanceof Map<?, ?> map) {
-            Map<String, Object> named = new LinkedHashMap<>();
-            map.forEach((name, value) -> named.put(String.valueOf(name), value));
-            return named;
-        }
-        return given;
     }
 
     /** Converts the form's texts to the values that a Jenkinsfile would have. */

@@ -2,8 +2,6 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jenkins.plugins.greyrelease.step.release.TrafficShiftSpec;
-import java.util.List;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.StepDescriptor;
 import org.junit.jupiter.api.Test;
@@ -16,14 +14,6 @@ class GreyStepDescriptorTest {
         assertThat(new ManualApprovalStep.DescriptorImpl()
                         .argumentsToString(Map.of("message", "Go on in gd9-a?", "quorum", 2)))
                 .isEqualTo("Go on in gd9-a?");
-    }
-
-    @Test
-    void aMisspelledNameIsReportedAsSuchByAStepWithOneParameter() throws Exception {
-        GreyStep step = new JenkinsBinding(TrafficShiftSpec.TRAFFIC_SHIFT)
-                .invokeStep(List.of(Map.of("wieght", 10)), false)
-                .orElseThrow();
-        assertThat(step.arguments()).containsOnlyKeys("wieght");
     }
 
     /** {@code StepsTest} shows it in a real Jenkins. */
