@@ -58,7 +58,7 @@ class KnownFleetTest {
                 .map(member -> new FleetMember(member.spec(), silent))
                 .toList());
         arguments.put("namespace", "web");
-        assertThat(refusal()).isEqualTo("the folder does not allow cluster 'any'; it allows gd9-a in shop");
+        assertThat(refusal()).isEqualTo("the folder does not allow cluster '*'; it allows gd9-a in shop");
     }
 
     @Test
@@ -74,7 +74,7 @@ class KnownFleetTest {
         runsIn("gd9-a");
         runsIn("nh-a");
         assertThat(refusal())
-                .contains("allow no others: gd9-a; name in 'clusters'")
+                .contains("Set 'clusters' to one or more of: gd9-a")
                 .doesNotContain("nh-a");
     }
 
