@@ -41,7 +41,8 @@ def describe(log: str) -> list[str]:
         # Events are appended in the background, so only the last state of a history is independent of timing
         histories = {_title(write): {**write, 'before': None} for write in own if _is_history(write)}
         lines += _changes([histories[title] for title in sorted(histories)])
-    return lines
+    # The first numbers follow the order of concurrent writes, so the hashes are numbered again in this fixed order
+    return _number('\n'.join(lines), r'\b(HASH\d+)\b', 'HASH#').split('\n')
 
 
 def _writes(log: str) -> list[dict[str, Any]]:
