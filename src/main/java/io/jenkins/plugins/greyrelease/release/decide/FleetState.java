@@ -142,15 +142,15 @@ public record FleetState(
         Map<String, Integer> desired = new LinkedHashMap<>();
         standings.forEach((cluster, standing) -> desired.put(cluster, standing.desired()));
         List<Wave> done = new ArrayList<>();
-        Map<String, Integer> begun = new LinkedHashMap<>();
+        Map<String, Integer> started = new LinkedHashMap<>();
         Iterator<List<Wave>> ofGroups = WaveGroup.waves(groups, plan).iterator();
         for (WaveGroup group : groups) {
             List<Wave> waves = ofGroups.next();
             done.addAll(waves.subList(0, Math.min(group.passed(), waves.size())));
             waves.stream().skip(group.passed()).limit(1).forEach(wave -> wave.targets()
-                    .forEach(target -> begun.put(target.cluster(), wave.batch())));
+                    .forEach(target -> started.put(target.cluster(), wave.batch())));
         }
         return new FleetState(
-                plan.resized(desired, done, begun), spec, intent, pause, standings, groups, soaked, checks);
+                plan.resized(desired, done, started), spec, intent, pause, standings, groups, soaked, checks);
     }
 }

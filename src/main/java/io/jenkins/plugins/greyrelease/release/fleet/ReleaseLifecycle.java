@@ -140,7 +140,7 @@ final class ReleaseLifecycle implements Release {
             if (result.isDone() && result.join().outcome() == Outcome.OPEN) {
                 answer.completeExceptionally(new DetachedException(id));
             } else if (running == null || result.isDone()) {
-                answer.completeExceptionally(new ReleaseCommands.Refused("no check of a batch is under way"));
+                answer.completeExceptionally(new ReleaseCommands.Refused("no check of a batch is running"));
             } else {
                 running.shift(shift, answer);
             }

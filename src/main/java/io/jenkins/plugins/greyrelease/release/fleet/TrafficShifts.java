@@ -47,7 +47,7 @@ final class TrafficShifts {
                 .filter(wave -> wave.batch() == shift.batch()
                         && wave.in(shift.cluster()).isPresent())
                 .isEmpty()) {
-            answer.completeExceptionally(new ReleaseCommands.Refused("no check of a batch is under way"));
+            answer.completeExceptionally(new ReleaseCommands.Refused("no check of a batch is running"));
         } else {
             end("another share is asked for");
             pending = Optional.of(apply(shift, check.get().wave(), answer));

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * <p>Threads: as {@link StepEnvironment} says; answers of clusters come on threads of their own.
  */
 final class PodExecRun implements RunningTask {
-    private static final String BEGUN = "begun";
+    private static final String STARTED = "begun";
 
     private final StepEnvironment host;
     private final PodExecArgs args;
@@ -74,7 +74,7 @@ final class PodExecRun implements RunningTask {
 
     @Override
     public CompletableFuture<StepOutcome> start() {
-        if (host.kept(BEGUN).isPresent()) {
+        if (host.kept(STARTED).isPresent()) {
             return CompletableFuture.completedFuture(new StepOutcome(
                     Status.FAILURE,
                     "the process was restarted while the command ran, and the command is not run again; see to the pods,"
@@ -92,7 +92,7 @@ final class PodExecRun implements RunningTask {
     }
 
     private CompletableFuture<List<Void>> runInAll() {
-        return host.keep(BEGUN, "true")
+        return host.keep(STARTED, "true")
                 .thenCompose(kept -> record())
                 .thenCompose(
                         recorded -> Futures.all(IntStream.range(0, args.limits().parallel())

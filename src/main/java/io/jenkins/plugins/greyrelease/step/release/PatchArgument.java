@@ -22,7 +22,7 @@ public sealed interface PatchArgument {
     String NAME = "patch";
 
     /**
-     * The patch. Fails with a message for the user if there is none.
+     * The patch. Fails with a message for the user if it cannot be read.
      *
      * @param clusters of the release, as its arguments name them
      */

@@ -31,7 +31,7 @@ final class TrafficShiftRun implements RunningTask {
     public CompletableFuture<StepOutcome> start() {
         Optional<EnclosingBatch> batch = host.batch();
         if (batch.isEmpty()) {
-            end(Status.REFUSED, "no release is under way here: call it in the block of canaryBatch");
+            end(Status.REFUSED, "no release is running here: call it in the block of canaryBatch");
             return outcome;
         }
         Optional<BuildMark> mark = host.buildMark();
