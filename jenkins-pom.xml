@@ -296,35 +296,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <!-- The command and its rehearsals never run in a controller -->
-              <excludes>
-                <exclude>io/jenkins/plugins/greyrelease/cli/**</exclude>
-                <exclude>io/jenkins/plugins/greyrelease/rehearsal/**</exclude>
-                <exclude>io/jenkins/plugins/greyrelease/pipeline/**</exclude>
-                <exclude>io/jenkins/plugins/greyrelease/simulator/**</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes>
-          <exclude>io/jenkins/plugins/greyrelease/cli/**</exclude>
-          <exclude>io/jenkins/plugins/greyrelease/rehearsal/**</exclude>
-          <exclude>io/jenkins/plugins/greyrelease/pipeline/**</exclude>
-          <exclude>io/jenkins/plugins/greyrelease/simulator/**</exclude>
-        </excludes>
-      </resource>
-    </resources>
   </build>
 </project>

@@ -389,6 +389,24 @@
               </sources>
             </configuration>
           </execution>
+          <execution>
+            <id>cli-sources</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>add-source</goal>
+              <goal>add-resource</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>src/cli/java</source>
+              </sources>
+              <resources>
+                <resource>
+                  <directory>src/cli/resources</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -454,12 +472,7 @@
             <configuration>
               <classifier>plugin</classifier>
               <outputDirectory>${project.build.directory}/plugin</outputDirectory>
-              <excludes>
-                <exclude>io/jenkins/plugins/greyrelease/cli/**</exclude>
-                <exclude>io/jenkins/plugins/greyrelease/rehearsal/**</exclude>
-                <exclude>io/jenkins/plugins/greyrelease/pipeline/**</exclude>
-                <exclude>io/jenkins/plugins/greyrelease/simulator/**</exclude>
-              </excludes>
+              <classesDirectory>${project.build.directory}/plugin/classes</classesDirectory>
               <archive>
                 <manifestFile>${project.build.directory}/plugin/MANIFEST.MF</manifestFile>
               </archive>
@@ -497,6 +510,29 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
+          <execution>
+            <!-- Both source roots are compiled together. The plugin gets the files that have no source in src/cli -->
+            <id>plugin-classes</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.directory}/plugin/classes"/>
+                <copy todir="${project.build.directory}/plugin/classes" includeEmptyDirs="false">
+                  <fileset dir="${project.build.outputDirectory}">
+                    <present present="srconly" targetdir="${project.basedir}/src/cli/resources"/>
+                    <not>
+                      <present targetdir="${project.basedir}/src/cli/java">
+                        <regexpmapper from="^([^$]*)(\$.*)?\.class$" to="\1.java"/>
+                      </present>
+                    </not>
+                  </fileset>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>hpi</id>
             <phase>package</phase>
@@ -595,6 +631,11 @@
         <version>2.46.1</version>
         <configuration>
           <java>
+            <includes>
+              <include>src/main/java/**/*.java</include>
+              <include>src/cli/java/**/*.java</include>
+              <include>src/test/java/**/*.java</include>
+            </includes>
             <palantirJavaFormat>
               <version>2.81.0</version>
             </palantirJavaFormat>

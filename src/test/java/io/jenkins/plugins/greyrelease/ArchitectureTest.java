@@ -9,6 +9,7 @@ import static com.tngtech.archunit.library.plantuml.rules.PlantUmlArchCondition.
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
@@ -34,6 +35,18 @@ class ArchitectureTest {
                 .should(adhereToPlantUmlDiagram(
                         ArchitectureTest.class.getResource("/design.puml"),
                         consideringOnlyDependenciesInAnyPackage("io.jenkins.plugins.greyrelease..")))
+                .check(CODE);
+    }
+
+    @Test
+    void thePluginDoesNotDependOnTheCommand() {
+        DescribedPredicate<JavaClass> inCommand =
+                DescribedPredicate.describe("are in src/cli", type -> MainClasses.isInCommand(type.getName()));
+        noClasses()
+                .that(DescribedPredicate.not(inCommand))
+                .should()
+                .dependOnClassesThat(inCommand)
+                .because("src/cli is not packaged into the plugin")
                 .check(CODE);
     }
 

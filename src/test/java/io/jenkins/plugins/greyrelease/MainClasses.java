@@ -5,6 +5,8 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.jenkins.plugins.greyrelease.cli.Grey;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** What was compiled from the sources, for all tests that look at classes: to read it takes seconds. */
 public final class MainClasses {
@@ -16,5 +18,11 @@ public final class MainClasses {
     /** Those of a package and of all packages in it; what they use of Jenkins is known too. */
     public static JavaClasses of(String name) {
         return ALL.that(resideInAPackage(name + ".."));
+    }
+
+    /** Whether the source of the class with this binary name is in {@code src/cli}. */
+    public static boolean isInCommand(String className) {
+        return Files.exists(
+                Path.of("src/cli/java", className.replaceFirst("\\$.*", "").replace('.', '/') + ".java"));
     }
 }

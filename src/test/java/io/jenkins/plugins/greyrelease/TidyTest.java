@@ -146,9 +146,10 @@ class TidyTest {
     }
 
     private static List<Path> sources() throws IOException {
-        try (Stream<Path> files =
-                Stream.concat(Files.walk(Path.of("src/main/java")), Files.walk(Path.of("src/test/java")))) {
-            return files.filter(f -> f.toString().endsWith(".java")).sorted().toList();
+        try (Stream<Path> files = Files.walk(Path.of("src"))) {
+            return files.filter(f -> f.toString().matches("src/(main|cli|test)/java/.*\\.java"))
+                    .sorted()
+                    .toList();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jenkins.plugins.greyrelease.MainClasses;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -88,8 +89,8 @@ class ArchiveIT {
     void theCommandAndItsRehearsalsStayOutside() {
         assertThat(INSIDE.get(OWN))
                 .anyMatch(entry -> entry.startsWith("io/jenkins/plugins/greyrelease/release/"))
-                .noneMatch(
-                        entry -> entry.matches("io/jenkins/plugins/greyrelease/(cli|rehearsal|pipeline|simulator)/.*"));
+                .noneMatch(entry -> MainClasses.isInCommand(entry.replaceFirst("\\.class$", "")))
+                .noneMatch(entry -> Files.isRegularFile(Path.of("src/cli/resources", entry)));
     }
 
     @Test

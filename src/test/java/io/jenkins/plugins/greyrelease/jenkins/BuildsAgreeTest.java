@@ -79,22 +79,6 @@ class BuildsAgreeTest {
     }
 
     @Test
-    void theyLeaveOutTheSamePackages() {
-        Set<String> central = texts(
-                this.central,
-                "/project/build/plugins/plugin/executions/execution[id='plugin']/configuration/excludes/exclude");
-
-        assertThat(central).hasSize(4);
-        assertThat(
-                        texts(
-                                jenkins,
-                                "/project/build/plugins/plugin/executions/execution[id='default-compile']/configuration/excludes/exclude"))
-                .isEqualTo(central);
-        assertThat(texts(jenkins, "/project/build/resources/resource/excludes/exclude"))
-                .isEqualTo(central);
-    }
-
-    @Test
     void theyGenerateTheSameClients() {
         String generator = "/project/build/plugins/plugin[artifactId='openapi-generator-maven-plugin']";
 
