@@ -2,11 +2,11 @@ package io.jenkins.plugins.greyrelease.autoscaler;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.http.BoundedBody;
 import io.jenkins.plugins.greyrelease.metric.Prometheus;
 import io.jenkins.plugins.greyrelease.metric.Prometheus.Series;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -21,7 +21,6 @@ final class PrometheusQueries implements MetricQueries {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int LONGEST = 8 << 20;
     private static final int SHOWN = 200;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private HttpClient client;
 
@@ -62,7 +61,7 @@ final class PrometheusQueries implements MetricQueries {
      */
     static MetricReading parsed(ScalingTarget.Query source, String body) {
         try {
-            JsonNode response = JSON.readTree(body);
+            JsonNode response = Json.readTree(body);
             if (Prometheus.isPartial(response)) {
                 return failed(source, "the response is partial");
             }

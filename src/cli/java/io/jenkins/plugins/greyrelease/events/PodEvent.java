@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.events;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -18,7 +18,6 @@ import java.util.Locale;
  * @see <a href="https://github.com/cloudevents/spec/blob/v1.0.2/cloudevents/formats/json-format.md">its JSON form</a>
  */
 record PodEvent(String id, String cluster, Kind kind, Instant at, List<Pod> pods) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String TYPE = "io.jenkins.plugins.greyrelease.pod.";
 
     /** A pod with its cluster: an address may be shared by pods of two. */
@@ -51,7 +50,7 @@ record PodEvent(String id, String cluster, Kind kind, Instant at, List<Pod> pods
 
     /** One line, in CloudEvents' structured mode. */
     String json() {
-        ObjectNode event = JSON.createObjectNode()
+        ObjectNode event = Json.createObjectNode()
                 .put("specversion", "1.0")
                 .put("id", id)
                 .put("source", "/clusters/" + cluster)
@@ -71,7 +70,7 @@ record PodEvent(String id, String cluster, Kind kind, Instant at, List<Pod> pods
             write(data, pods.get(0));
         }
         try {
-            return JSON.writeValueAsString(event);
+            return Json.writeValueAsString(event);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("writing event " + id + " as JSON", e);
         }

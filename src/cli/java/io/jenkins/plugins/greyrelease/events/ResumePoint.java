@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.events;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,8 +31,6 @@ record ResumePoint(String version, Optional<List<RunningPod>> pods, boolean anno
     /** Kubernetes takes a MiB. */
     private static final int LONGEST = 1_000_000;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** The same position, for a receiver that may not know its pods. */
     ResumePoint unannounced() {
         return new ResumePoint(version, pods, false);
@@ -51,7 +49,9 @@ record ResumePoint(String version, Optional<List<RunningPod>> pods, boolean anno
     private static Optional<List<RunningPod>> unpacked(String pods) {
         try (GZIPInputStream in =
                 new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(pods)))) {
-            return Optional.of(JSON.readValue(in, new TypeReference<List<RunningPod>>() {}));
+            return Optional.of(Json.reader()
+                    .forType(new TypeReference<List<RunningPod>>() {})
+                    .readValue(in));
         } catch (IOException | IllegalArgumentException e) {
             // A corrupted list counts as unknown; the feed rebuilds it from the cluster.
             return Optional.empty();
@@ -72,7 +72,7 @@ record ResumePoint(String version, Optional<List<RunningPod>> pods, boolean anno
     private static byte[] packed(Collection<RunningPod> pods) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
-            JSON.writeValue(out, pods);
+            Json.writer().writeValue(out, pods);
         } catch (IOException e) {
             throw new UncheckedIOException("packing " + pods.size() + " pods", e);
         }

@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.rehearsal;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -10,6 +9,7 @@ import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Patch;
 import io.jenkins.plugins.greyrelease.kube.PolicyKind;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import java.time.Duration;
@@ -23,7 +23,6 @@ import java.util.function.Consumer;
  * @param at time since the first release started
  */
 record RandomEdit(Type type, String route, Duration at) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String NAMESPACE = RandomRelease.NAMESPACE;
 
     enum Type {
@@ -94,9 +93,9 @@ record RandomEdit(Type type, String route, Duration at) {
     private void addRoute(ApiServer server, Kind<GenericKubernetesResource> kind, ObjectNode spec) {
         spec.putArray(rulesField()).add(rule(pathMatch("/late"), RandomRelease.APP));
         ObjectNode added =
-                JSON.createObjectNode().put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
+                Json.createObjectNode().put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
         added.putObject("metadata").put("namespace", NAMESPACE).put("generateName", "late-");
-        server.create(SimulatedCluster.OWNER, kind, JSON.convertValue(added.set("spec", spec), kind.type()));
+        server.create(SimulatedCluster.OWNER, kind, Json.convertValue(added.set("spec", spec), kind.type()));
     }
 
     private static void editPolicies(ApiServer server) {
@@ -154,7 +153,7 @@ record RandomEdit(Type type, String route, Duration at) {
     }
 
     private ObjectNode overlapping(JsonNode first) {
-        ObjectNode match = JSON.createObjectNode();
+        ObjectNode match = Json.createObjectNode();
         if (first.path(matchField()).path(0) instanceof ObjectNode existing) {
             match.setAll(existing.deepCopy());
         }
@@ -205,7 +204,7 @@ record RandomEdit(Type type, String route, Duration at) {
     }
 
     private static JsonNode spec(GenericKubernetesResource route) {
-        return JSON.valueToTree(route.getAdditionalProperties().get("spec"));
+        return Json.valueToTree(route.getAdditionalProperties().get("spec"));
     }
 
     private static void patch(ApiServer server, Kind<?> kind, String name, String json) {

@@ -2,9 +2,9 @@ package io.jenkins.plugins.greyrelease.approval;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,7 +16,6 @@ import java.util.stream.StreamSupport;
 
 /** The record of an approval as JSON: to keep, to read again, and for others to read. */
 public final class ApprovalJson {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CHANGED = "changed";
 
     private ApprovalJson() {}
@@ -28,7 +27,7 @@ public final class ApprovalJson {
 
     /** As {@link #write}, to be part of something bigger. */
     public static ObjectNode tree(Approval approval) {
-        ObjectNode node = JSON.createObjectNode();
+        ObjectNode node = Json.createObjectNode();
         node.put("id", approval.id());
         node.put("message", approval.message());
         node.put("asked", approval.asked().toString());
@@ -47,7 +46,7 @@ public final class ApprovalJson {
 
     /** A vote by itself, with what it was about: what the record in a cluster keeps. */
     public static ObjectNode vote(Vote vote) {
-        ObjectNode node = JSON.createObjectNode();
+        ObjectNode node = Json.createObjectNode();
         vote(node, vote);
         return node;
     }
@@ -109,7 +108,7 @@ public final class ApprovalJson {
      */
     public static Approval read(String text) {
         try {
-            JsonNode node = JSON.readTree(text);
+            JsonNode node = Json.readTree(text);
             Map<String, Instant> shown = new LinkedHashMap<>();
             node.path("shown")
                     .properties()

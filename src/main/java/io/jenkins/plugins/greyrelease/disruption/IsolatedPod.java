@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.disruption;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -13,6 +12,7 @@ import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.release.overview.Asked;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,8 +39,6 @@ public record IsolatedPod(
     /** Finds all of them. */
     public static final LabelSelector ALL = Selector.of(Map.of(MARK, "true"));
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     public IsolatedPod {
         removedLabels = Map.copyOf(removedLabels);
     }
@@ -53,7 +51,7 @@ public record IsolatedPod(
      * @param keep how long it runs from now on
      */
     public static Pod of(Pod pod, Map<String, String> kept, String app, String by, Instant now, Duration keep) {
-        ObjectNode note = JSON.createObjectNode().put("app", app).put("by", by).put("at", now.toString());
+        ObjectNode note = Json.createObjectNode().put("app", app).put("by", by).put("at", now.toString());
         ObjectNode removed = note.putObject("labels");
         Map<String, String> lost = new TreeMap<>(labels(pod));
         lost.keySet().removeAll(kept.keySet());
@@ -87,7 +85,7 @@ public record IsolatedPod(
         Map<String, String> annotations = pod.getMetadata().getAnnotations();
         String text = annotations == null ? "" : annotations.getOrDefault(MARK, "");
         try {
-            JsonNode note = JSON.readTree(text);
+            JsonNode note = Json.readTree(text);
             Map<String, String> removed = new TreeMap<>();
             note.path("labels")
                     .properties()

@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.gitlab;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
 import io.jenkins.plugins.greyrelease.http.HttpCaller;
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
@@ -10,6 +9,7 @@ import io.jenkins.plugins.greyrelease.http.HttpFailure.Reason;
 import io.jenkins.plugins.greyrelease.http.RetryingClient;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Redaction;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -26,7 +26,6 @@ import java.util.stream.StreamSupport;
 
 /** A GitLab. Thread-safe; no call blocks, and each fails with {@link HttpFailure}. */
 public final class GitLab {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Pattern ID = Pattern.compile("[0-9a-f]{40,64}");
     private static final int PAGE = 100;
     /** What it answers where a status is what it is to become. */
@@ -197,7 +196,7 @@ public final class GitLab {
 
     private CompletableFuture<HttpAnswer> answer(String doing, String method, String path, Map<String, Object> body) {
         try {
-            Optional<byte[]> json = body.isEmpty() ? Optional.empty() : Optional.of(MAPPER.writeValueAsBytes(body));
+            Optional<byte[]> json = body.isEmpty() ? Optional.empty() : Optional.of(Json.writeValueAsBytes(body));
             return caller.json(doing, method, URI.create(url + "/api/v4" + path), json, token(login.get()))
                     .exceptionally(failure -> {
                         throw explained(doing, failure);

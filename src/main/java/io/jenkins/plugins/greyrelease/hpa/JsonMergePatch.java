@@ -2,17 +2,15 @@ package io.jenkins.plugins.greyrelease.hpa;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.Map;
 import java.util.TreeSet;
 
 /** JSON trees, and the merge patch (RFC 7386) that leads from one to another. */
 final class JsonMergePatch {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-
     private JsonMergePatch() {}
 
     static ObjectNode object() {
@@ -21,16 +19,16 @@ final class JsonMergePatch {
 
     /** The object as a tree; null stays null. */
     static JsonNode tree(Object value) {
-        return value == null ? null : MAPPER.valueToTree(value);
+        return value == null ? null : Json.valueToTree(value);
     }
 
     /** The tree as an object; null for a tree that is missing. Fails if the tree does not fit the type. */
     static <T> T value(JsonNode tree, Class<T> type) throws JsonProcessingException {
-        return tree.isMissingNode() ? null : MAPPER.treeToValue(tree, type);
+        return tree.isMissingNode() ? null : Json.treeToValue(tree, type);
     }
 
     static JsonNode parse(String text) throws JsonProcessingException {
-        return MAPPER.readTree(text);
+        return Json.readTree(text);
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.jenkins.plugins.greyrelease.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Redaction;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 /** What a server says about a refused request, as one line for people, without what only we and it should know. */
 final class ErrorText {
     private static final int LONGEST = 300;
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Pattern TAGS = Pattern.compile("(?s)<(style|script)\\b.*?</\\1>|<[^>]*>");
     private static final Pattern TITLE = Pattern.compile("(?is)<title>([^<]*[^<\\s][^<]*)</title>");
     private static final Pattern SECRET = Pattern.compile(
@@ -29,7 +28,7 @@ final class ErrorText {
         String text = new String(body, StandardCharsets.UTF_8);
         List<String> said = new ArrayList<>();
         try {
-            collect(MAPPER.readTree(body), said);
+            collect(Json.readTree(body), said);
         } catch (IOException e) {
             // no JSON, so it is taken for text or a page, which says in its title what it is about
             Matcher title = TITLE.matcher(text);

@@ -2,8 +2,8 @@ package io.jenkins.plugins.greyrelease.http;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.http.HttpFailure.Reason;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -14,8 +14,6 @@ import java.util.Optional;
 
 /** An answer that was asked for, with its whole body. Immutable, provided that nobody writes into {@link #bytes}. */
 public final class HttpAnswer {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-
     private final String system;
     private final String doing;
     private final HttpResponse<?> response;
@@ -68,7 +66,7 @@ public final class HttpAnswer {
      */
     public JsonNode json() {
         try {
-            return MAPPER.readTree(body);
+            return Json.readTree(body);
         } catch (JacksonException e) {
             throw unexpected("the answer is no JSON" + (quoted ? ": " + text() : ""));
         } catch (IOException e) {

@@ -1,7 +1,7 @@
 package io.jenkins.plugins.greyrelease.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,8 +14,6 @@ import java.util.Optional;
  * A manifest, byte for byte as the registry has it: written anew, it would have another digest. Immutable.
  */
 public final class Manifest {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-
     private final String mediaType;
     private final byte[] bytes;
     private final Digest digest;
@@ -60,7 +58,7 @@ public final class Manifest {
                     + String.join(", ", MediaTypes.MANIFESTS));
         }
         try {
-            return new Manifest(mediaType, bytes, MAPPER.readTree(bytes));
+            return new Manifest(mediaType, bytes, Json.readTree(bytes));
         } catch (IOException e) {
             throw new IllegalArgumentException("the manifest is no JSON", e);
         }

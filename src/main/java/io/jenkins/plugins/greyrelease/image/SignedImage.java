@@ -2,7 +2,8 @@ package io.jenkins.plugins.greyrelease.image;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -24,8 +25,6 @@ public final class SignedImage {
     private static final String COSE = "application/cose";
     private static final String NOTARY_PAYLOAD = "{\"targetArtifact\"";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private SignedImage() {}
 
     /** Whether layers of this kind can be signatures. */
@@ -44,17 +43,17 @@ public final class SignedImage {
     public static boolean is(Digest image, String mediaType, byte[] layer) {
         try {
             if (mediaType.equals(SIMPLE)) {
-                JsonNode payload = JSON.readTree(layer);
+                JsonNode payload = Json.readTree(layer);
                 return names(image, payload.at("/critical/image/docker-manifest-digest"));
             }
             if (mediaType.startsWith(BUNDLE)) {
-                return bundle(image, JSON.readTree(layer));
+                return bundle(image, Json.readTree(layer));
             }
             if (mediaType.equals(JWS)) {
-                String payload = JSON.readTree(layer).path("payload").asText();
+                String payload = Json.readTree(layer).path("payload").asText();
                 return names(
                         image,
-                        JSON.readTree(Base64.getUrlDecoder().decode(payload)).at("/targetArtifact/digest"));
+                        Json.readTree(Base64.getUrlDecoder().decode(payload)).at("/targetArtifact/digest"));
             }
             return names(image, inside(layer).at("/targetArtifact/digest"));
         } catch (IOException | IllegalArgumentException e) {
@@ -78,7 +77,7 @@ public final class SignedImage {
         }
         byte[] payload =
                 Base64.getDecoder().decode(bundle.at("/dsseEnvelope/payload").asText());
-        JsonNode statement = JSON.readTree(payload);
+        JsonNode statement = Json.readTree(payload);
         if (!statement.path("predicateType").asText().equals(COSIGN_SIGNS)) {
             return false;
         }
@@ -94,10 +93,10 @@ public final class SignedImage {
     private static JsonNode inside(byte[] envelope) throws IOException {
         int start = new String(envelope, StandardCharsets.ISO_8859_1).indexOf(NOTARY_PAYLOAD);
         if (start < 0) {
-            return JSON.missingNode();
+            return MissingNode.getInstance();
         }
-        try (JsonParser rest = JSON.createParser(envelope, start, envelope.length - start)) {
-            return JSON.readTree(rest);
+        try (JsonParser rest = Json.reader().createParser(envelope, start, envelope.length - start)) {
+            return Json.reader().readTree(rest);
         }
     }
 }

@@ -3,13 +3,13 @@ package io.jenkins.plugins.greyrelease.metric;
 import static io.jenkins.plugins.greyrelease.metric.CountedRequests.PODS;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
 import io.jenkins.plugins.greyrelease.metric.CountedRequests.Own;
 import io.jenkins.plugins.greyrelease.metric.CounterQueries.Preset;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  */
 @Extension
 public final class ElasticsearchSource implements MetricSource {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String TIME = "@timestamp";
 
     /** Elasticsearch Common Schema: the status of an answer, and how long it took in nanoseconds. */
@@ -160,7 +159,7 @@ public final class ElasticsearchSource implements MetricSource {
         VersionPodNames pods = question.pods();
         String chosen = "(" + fields.namespace() + ":\"" + pods.namespace() + "\" AND " + fields.pod() + ":/"
                 + pods.pattern() + "/)";
-        ObjectNode search = JSON.createObjectNode().put("size", 0);
+        ObjectNode search = Json.createObjectNode().put("size", 0);
         ArrayNode filter = search.putObject("query").putObject("bool").putArray("filter");
         filter.add(query(what.requests().replace(PODS, chosen)));
         ObjectNode time = filter.addObject().putObject("range").putObject(TIME);
@@ -186,7 +185,7 @@ public final class ElasticsearchSource implements MetricSource {
     }
 
     private static JsonNode query(String text) {
-        ObjectNode query = JSON.createObjectNode();
+        ObjectNode query = Json.createObjectNode();
         query.putObject("query_string").put("query", text);
         return query;
     }

@@ -1,12 +1,12 @@
 package io.jenkins.plugins.greyrelease.metric;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -28,7 +28,6 @@ import java.util.stream.StreamSupport;
  */
 @Extension
 public final class SkyWalkingSource implements MetricSource {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("yyyy-MM-dd HHmm");
 
     /** SkyWalking refuses questions with more than 3,000 fields; an instance takes about 20. */
@@ -80,7 +79,7 @@ public final class SkyWalkingSource implements MetricSource {
     private record Said(HttpAnswer answer, JsonNode data) {}
 
     private static CompletableFuture<Said> asked(MetricServer server, String doing, String query) {
-        ObjectNode question = JSON.createObjectNode().put("query", "{ " + query + " }");
+        ObjectNode question = Json.createObjectNode().put("query", "{ " + query + " }");
         return server.post(doing, "/graphql", question).thenApply(answer -> {
             JsonNode json = answer.json();
             if (!json.path("errors").isEmpty() || !json.path("data").isObject()) {

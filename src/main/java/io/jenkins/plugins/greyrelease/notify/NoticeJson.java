@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.notify;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.temporal.ChronoUnit;
 
 /**
@@ -13,21 +13,19 @@ public final class NoticeJson {
     /** Of the body. */
     public static final int VERSION = 1;
 
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-
     private NoticeJson() {}
 
     /** The body, in UTF-8; the same bytes for the same notice. */
     public static byte[] body(Notice notice) {
         try {
-            return MAPPER.writeValueAsBytes(tree(notice));
+            return Json.writeValueAsBytes(tree(notice));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("writing notice " + notice.id() + " as JSON", e);
         }
     }
 
     private static ObjectNode tree(Notice notice) {
-        ObjectNode tree = MAPPER.createObjectNode();
+        ObjectNode tree = Json.createObjectNode();
         tree.put("version", VERSION);
         tree.put("id", notice.id());
         tree.put("event", notice.kind().word());

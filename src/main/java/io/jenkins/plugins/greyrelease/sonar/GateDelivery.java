@@ -1,7 +1,7 @@
 package io.jenkins.plugins.greyrelease.sonar;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -17,14 +17,13 @@ import java.util.Optional;
  * @param at when the gate changed, by the server's clock; with a task, the time of the analysis
  */
 record GateDelivery(String project, Optional<String> task, Instant at) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** As SonarQube writes them: {@code 2026-11-18T10:46:28+0100}. */
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssXX");
 
     /** Reads a body; empty if it is none of SonarQube's. */
     static Optional<GateDelivery> read(byte[] body) {
         try {
-            JsonNode json = JSON.readTree(body);
+            JsonNode json = Json.readTree(body);
             String project = json.path("project").path("key").asText("");
             // The time of an analysis may be set to any day by who analyses (sonar.projectDate)
             String time = json.path("changedAt").asText(json.path("analysedAt").asText(""));

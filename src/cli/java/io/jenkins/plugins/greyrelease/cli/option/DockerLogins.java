@@ -2,9 +2,10 @@ package io.jenkins.plugins.greyrelease.cli.option;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.kube.fleet.DockerHub;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,8 +22,6 @@ import java.util.Optional;
  * @param file may be absent
  */
 record DockerLogins(Path file) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** The file of the current user. */
     static DockerLogins of(Map<String, String> environment, Path home) {
         return new DockerLogins(Optional.ofNullable(environment.get("DOCKER_CONFIG"))
@@ -43,7 +42,7 @@ record DockerLogins(Path file) {
         }
         JsonNode config;
         try {
-            config = JSON.readTree(TextFiles.read(file));
+            config = Json.readTree(TextFiles.read(file));
         } catch (JsonProcessingException e) {
             // without the parser's own exception, which quotes the file
             throw new IllegalStateException(file + " is no JSON");
@@ -76,7 +75,7 @@ record DockerLogins(Path file) {
                 return each.getValue();
             }
         }
-        return JSON.missingNode();
+        return MissingNode.getInstance();
     }
 
     private ServiceLogin user(JsonNode entry, String host) {

@@ -1,7 +1,7 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Map;
@@ -9,8 +9,6 @@ import java.util.stream.Collectors;
 
 /** What scripts get for {@code net.sf.json.JSONArray}, the JSON array of Jenkins: a list whose text is JSON. */
 public final class JsonArray extends ArrayList<Object> {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-
     /** Of many values, of a JSON text, or of a single value. */
     public static JsonArray fromObject(Object source) {
         Object value = value(source instanceof CharSequence text ? parse(text.toString()) : source);
@@ -42,7 +40,7 @@ public final class JsonArray extends ArrayList<Object> {
 
     static Object parse(String text) {
         try {
-            return MAPPER.readValue(text, Object.class);
+            return Json.reader().forType(Object.class).readValue(text);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("no JSON: " + e.getOriginalMessage(), e);
         }
@@ -51,8 +49,8 @@ public final class JsonArray extends ArrayList<Object> {
     static String text(Object json, int indent) {
         try {
             return indent > 0
-                    ? MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(json)
-                    : MAPPER.writeValueAsString(json);
+                    ? Json.writer().withDefaultPrettyPrinter().writeValueAsString(json)
+                    : Json.writeValueAsString(json);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("cannot be written as JSON: " + e.getOriginalMessage(), e);
         }

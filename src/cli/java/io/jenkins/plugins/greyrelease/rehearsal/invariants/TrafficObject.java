@@ -2,8 +2,8 @@ package io.jenkins.plugins.greyrelease.rehearsal.invariants;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.kube.PolicyKind;
 import io.jenkins.plugins.greyrelease.rehearsal.invariants.routing.ParsedRoute;
 import io.jenkins.plugins.greyrelease.rehearsal.invariants.routing.Rule;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,7 +34,6 @@ final class TrafficObject {
     private static final Set<String> ROUTES = Set.of("HTTPRoute", "GRPCRoute", "VirtualService", "ConfigMap");
     private static final String PROXY_LABEL = ReleaseLabels.MANAGER + "/followed-within";
     private static final String PROXY_RULES = "rules.json";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final String kind;
     private final ObjectMeta metadata;
@@ -56,21 +56,21 @@ final class TrafficObject {
 
     static TrafficObject of(HasMetadata object) {
         ObjectMeta metadata = object.getMetadata();
-        ObjectNode content = JSON.createObjectNode();
-        content.set("labels", JSON.valueToTree(Objects.requireNonNullElse(metadata.getLabels(), Map.of())));
-        content.set("annotations", JSON.valueToTree(Objects.requireNonNullElse(metadata.getAnnotations(), Map.of())));
+        ObjectNode content = Json.createObjectNode();
+        content.set("labels", Json.valueToTree(Objects.requireNonNullElse(metadata.getLabels(), Map.of())));
+        content.set("annotations", Json.valueToTree(Objects.requireNonNullElse(metadata.getAnnotations(), Map.of())));
         if (object instanceof ConfigMap map) {
             Map<String, String> data = new TreeMap<>(Objects.requireNonNullElse(map.getData(), Map.of()));
             content.set("spec", parse(Objects.requireNonNullElse(data.remove(PROXY_RULES), "{}")));
-            content.set("data", JSON.valueToTree(data));
+            content.set("data", Json.valueToTree(data));
         } else if (object instanceof Service service) {
-            content.set("spec", JSON.valueToTree(service.getSpec()));
+            content.set("spec", Json.valueToTree(service.getSpec()));
         } else {
             // Parsing the text makes equal numbers equal, whatever their Java type was.
             Object spec = ((GenericKubernetesResource) object)
                     .getAdditionalProperties()
                     .get("spec");
-            content.set("spec", parse(JSON.valueToTree(spec).toString()));
+            content.set("spec", parse(Json.valueToTree(spec).toString()));
         }
         return new TrafficObject(object.getKind(), metadata, content);
     }
@@ -78,9 +78,9 @@ final class TrafficObject {
     /** Text that is not valid JSON stays text, and has no rules. */
     private static JsonNode parse(String text) {
         try {
-            return JSON.readTree(text);
+            return Json.readTree(text);
         } catch (JsonProcessingException e) {
-            return JSON.getNodeFactory().textNode(text);
+            return TextNode.valueOf(text);
         }
     }
 

@@ -1,21 +1,19 @@
 package io.jenkins.plugins.greyrelease.release.overview;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** History and versions as JSON, for programs: keys are added, and none changes. */
 public final class HistoryJson {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private HistoryJson() {}
 
     /** What was released, and what else was done. */
     public static ObjectNode of(ReleaseHistory history) {
-        ObjectNode node = JSON.createObjectNode();
+        ObjectNode node = Json.createObjectNode();
         ArrayNode all = node.putArray("releases");
         history.releases().forEach(each -> release(all.addObject(), each));
         ArrayNode deeds = node.putArray("deeds");
@@ -63,7 +61,7 @@ public final class HistoryJson {
 
     /** What runs where. */
     public static ObjectNode of(List<FleetVersions.AppVersions> apps, FleetVersions fleet) {
-        ObjectNode node = JSON.createObjectNode();
+        ObjectNode node = Json.createObjectNode();
         ArrayNode all = node.putArray("apps");
         for (FleetVersions.AppVersions app : apps) {
             ObjectNode one = all.addObject();

@@ -1,11 +1,11 @@
 package io.jenkins.plugins.greyrelease.release.overview;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterProgress.Pods;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -13,13 +13,11 @@ import java.util.Optional;
 
 /** Releases under way as JSON, for programs: keys are added, and none changes. */
 public final class OverviewJson {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private OverviewJson() {}
 
     /** The releases, apps that were asked for and are not being released, and clusters that do not answer. */
     public static ObjectNode of(List<ClusterReading> clusters, Instant now) {
-        ObjectNode node = JSON.createObjectNode().put("at", now.toString());
+        ObjectNode node = Json.createObjectNode().put("at", now.toString());
         ArrayNode releases = node.putArray("releases");
         ReleaseOverview.of(clusters, now).forEach(each -> release(releases.addObject(), each, now));
         ArrayNode idle = node.putArray("idle");

@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.release.proxy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.Service;
@@ -12,6 +11,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointConditions;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.jenkins.plugins.greyrelease.release.traffic.ServiceAddress;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,16 +29,15 @@ import java.util.function.Predicate;
  */
 record PodAddresses(String namespace, List<Service> services, List<EndpointSlice> slices) {
     private static final String SERVICE = "kubernetes.io/service-name";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The rules with addresses, one app a line. */
     String in(String rules) throws JsonProcessingException {
-        JsonNode all = JSON.readTree(rules);
+        JsonNode all = Json.readTree(rules);
         List<String> apps = new ArrayList<>();
         for (Map.Entry<String, JsonNode> app : all.properties()) {
             resolve(app.getValue());
             resolve(app.getValue().path("release"));
-            apps.add(JSON.writeValueAsString(app.getKey()) + ":" + app.getValue());
+            apps.add(Json.writeValueAsString(app.getKey()) + ":" + app.getValue());
         }
         return "{" + String.join(",\n", apps) + "}\n";
     }

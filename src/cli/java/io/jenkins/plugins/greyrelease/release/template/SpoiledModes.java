@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.release.template;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -14,6 +13,7 @@ import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.state.FileModes;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +32,6 @@ import java.util.regex.Pattern;
  *     by then
  */
 public record SpoiledModes(String namespace, String app, String release, List<String> changes, String patch) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
     private static final String VOLUMES = "/spec/template/spec/volumes/";
 
@@ -83,7 +82,7 @@ public record SpoiledModes(String namespace, String app, String release, List<St
     private static SpoiledModes of(
             Deployment deployment, JsonNode volumes, Map<String, Integer> right, Map<String, Integer> likely) {
         List<String> changes = new ArrayList<>();
-        ArrayNode patch = JSON.createArrayNode();
+        ArrayNode patch = Json.createArrayNode();
         Map<String, Integer> all = new TreeMap<>(right);
         all.putAll(likely);
         all.forEach((path, mode) -> {
@@ -109,11 +108,11 @@ public record SpoiledModes(String namespace, String app, String release, List<St
     private static JsonNode applied(Deployment deployment) {
         Map<String, String> annotations = deployment.getMetadata().getAnnotations();
         try {
-            return JSON.readTree(annotations == null ? "{}" : annotations.getOrDefault(APPLIED, "{}"))
+            return Json.readTree(annotations == null ? "{}" : annotations.getOrDefault(APPLIED, "{}"))
                     .at("/spec/template/spec/volumes");
         } catch (JsonProcessingException e) {
             // somebody edited the annotation: as if there were none
-            return JSON.createArrayNode();
+            return Json.createArrayNode();
         }
     }
 
@@ -133,7 +132,7 @@ public record SpoiledModes(String namespace, String app, String release, List<St
     }
 
     private static JsonNode volumes(PodTemplateSpec template) {
-        return JSON.valueToTree(template.getSpec().getVolumes());
+        return Json.valueToTree(template.getSpec().getVolumes());
     }
 
     private static void compare(JsonNode now, JsonNode before, Map<String, Integer> right) {

@@ -2,15 +2,14 @@ package io.jenkins.plugins.greyrelease.simulator.gateway;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.Map;
 
 /** Rules for proxies in a ConfigMap, read as the scripts of {@code examples/traffic} read them. */
 final class RulesForProxies {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String LABEL = "grey-release/followed-within";
     private static final String KEY = "rules.json";
 
@@ -23,10 +22,10 @@ final class RulesForProxies {
 
     /** The same as the spec of a route, with a rule for each app; one without rules while the text is no JSON. */
     static JsonNode asRoute(ConfigMap map) {
-        ObjectNode spec = JSON.createObjectNode();
+        ObjectNode spec = Json.createObjectNode();
         ArrayNode rules = spec.putArray("rules");
         try {
-            for (JsonNode app : JSON.readTree(map.getData().getOrDefault(KEY, "{}"))) {
+            for (JsonNode app : Json.readTree(map.getData().getOrDefault(KEY, "{}"))) {
                 add(rules, app);
             }
         } catch (JsonProcessingException e) {

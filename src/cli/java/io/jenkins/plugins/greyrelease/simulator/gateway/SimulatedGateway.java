@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.simulator.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -9,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.PolicyKind;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
@@ -31,8 +31,6 @@ import java.util.TreeMap;
 public final class SimulatedGateway {
     static final Duration ROUTES = Duration.ofMillis(2700);
     static final Duration ENDPOINTS = Duration.ofMillis(500);
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static final Set<String> ROUTE_KINDS = Set.of("HTTPRoute", "GRPCRoute", "VirtualService");
     private static final List<Kind<GenericKubernetesResource>> ROUTE_VERSIONS =
@@ -169,7 +167,7 @@ public final class SimulatedGateway {
     }
 
     private static JsonNode spec(GenericKubernetesResource route) {
-        return JSON.valueToTree(route.getAdditionalProperties().get("spec"));
+        return Json.valueToTree(route.getAdditionalProperties().get("spec"));
     }
 
     /** Applies a change after a delay. A null value removes the entry. */

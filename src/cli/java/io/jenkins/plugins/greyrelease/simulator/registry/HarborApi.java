@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.simulator.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.registry.Repository.Manifest;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -22,7 +22,6 @@ import java.util.regex.Pattern;
 final class HarborApi {
     static final String ROOT = "/api/v2.0/";
 
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Pattern ARTIFACT = Pattern.compile(
             "projects/([^/]+)/repositories/([^/]+)/artifacts/([^/]+)(/scan|/additions/vulnerabilities)?");
     private static final Pattern PROJECT = Pattern.compile("projects/([^/]+)");
@@ -160,7 +159,7 @@ final class HarborApi {
 
     private static JsonNode body(HttpCall call) {
         try {
-            return MAPPER.readTree(call.body());
+            return Json.readTree(call.body());
         } catch (IOException e) {
             throw new IllegalArgumentException("the body of " + call.path() + " is no JSON", e);
         }

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.simulator.registry;
 
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,6 @@ import java.util.TreeSet;
  * <p>Not thread-safe: its registry sees to that.
  */
 final class Repository {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     final Set<String> blobs = new TreeSet<>();
     final Map<String, Manifest> manifests = new TreeMap<>();
@@ -35,7 +34,7 @@ final class Repository {
         /** @throws IllegalArgumentException if it is no JSON object */
         JsonNode json() {
             try {
-                JsonNode tree = MAPPER.readTree(content);
+                JsonNode tree = Json.readTree(content);
                 if (tree.isObject()) {
                     return tree;
                 }

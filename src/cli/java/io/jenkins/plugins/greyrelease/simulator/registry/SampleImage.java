@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.simulator.registry;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -163,7 +163,7 @@ public record SampleImage(List<byte[]> blobs, List<Part> manifests) {
 
     private static ObjectNode read(byte[] json) {
         try {
-            return (ObjectNode) new ObjectMapper().readTree(json);
+            return (ObjectNode) Json.readTree(json);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,16 +1,14 @@
 package io.jenkins.plugins.greyrelease.simulator.service;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
 import java.time.Instant;
 
 /** A server of one's own that tells counts in the form of {@code docs/gates.md}. */
 final class StandInCounts {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final PodTraffic traffic;
 
     StandInCounts(PodTraffic traffic) {
@@ -19,7 +17,7 @@ final class StandInCounts {
 
     /** Answers a call. */
     HttpReply handle(HttpCall call) {
-        ObjectNode answer = JSON.createObjectNode();
+        ObjectNode answer = Json.createObjectNode();
         ObjectNode pods = answer.putObject("pods");
         for (Pod pod : traffic.pods(call.query().get("namespace"), call.query().get("pods"))) {
             long requests = traffic.requests(pod, Instant.parse(call.query().get("since")), traffic.now());

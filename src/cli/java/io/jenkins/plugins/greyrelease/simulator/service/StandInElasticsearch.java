@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.simulator.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
 import java.io.IOException;
@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
  * the same ("Field capabilities", "Terms aggregation").
  */
 final class StandInElasticsearch {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern CHOSEN =
             Pattern.compile("kubernetes\\.namespace:\"([^\"]*)\" AND kubernetes\\.pod\\.name:/([^/]*)/");
 
@@ -33,7 +32,7 @@ final class StandInElasticsearch {
     /** Answers a call. */
     HttpReply handle(HttpCall call) {
         try {
-            return call.path().endsWith("/_field_caps") ? fields(call) : search(JSON.readTree(call.body()));
+            return call.path().endsWith("/_field_caps") ? fields(call) : search(Json.readTree(call.body()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -41,7 +40,7 @@ final class StandInElasticsearch {
 
     /** The index has every field that a query may count by. */
     private static HttpReply fields(HttpCall call) {
-        ObjectNode answer = JSON.createObjectNode();
+        ObjectNode answer = Json.createObjectNode();
         answer.putArray("indices").add("filebeat-1");
         ObjectNode fields = answer.putObject("fields");
         for (String field : List.of("kubernetes.pod.name", "kubernetes.namespace")) {
@@ -68,7 +67,7 @@ final class StandInElasticsearch {
         Matcher chosen =
                 CHOSEN.matcher(filter.path(0).path("query_string").path("query").asText());
         if (!chosen.find()) {
-            ObjectNode refusal = JSON.createObjectNode();
+            ObjectNode refusal = Json.createObjectNode();
             refusal.putObject("error")
                     .put("type", "search_phase_execution_exception")
                     .put("reason", "unknown query");
@@ -76,7 +75,7 @@ final class StandInElasticsearch {
         }
         Instant since = Instant.parse(
                 filter.path(1).path("range").path("@timestamp").path("gte").asText());
-        ObjectNode answer = JSON.createObjectNode().put("took", 3).put("timed_out", false);
+        ObjectNode answer = Json.createObjectNode().put("took", 3).put("timed_out", false);
         answer.putObject("_shards")
                 .put("total", 1)
                 .put("successful", 1)

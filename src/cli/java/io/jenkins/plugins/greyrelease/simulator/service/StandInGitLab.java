@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.simulator.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
 import java.io.IOException;
@@ -31,7 +31,6 @@ import java.util.stream.Collectors;
  * <p>Thread-safe.
  */
 public final class StandInGitLab {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final int PAGE = 20;
 
     private final Map<String, StandInProject> projects = new TreeMap<>();
@@ -128,7 +127,7 @@ public final class StandInGitLab {
 
     private static JsonNode read(HttpCall call) {
         try {
-            return MAPPER.readTree(call.body());
+            return Json.readTree(call.body());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

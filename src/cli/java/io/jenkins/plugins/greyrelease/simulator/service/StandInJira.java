@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.simulator.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
@@ -37,8 +37,6 @@ public final class StandInJira {
     private static final String SITE = "https://corp.atlassian.net";
 
     private static final String GATEWAY = "/ex/jira/[0-9a-f-]+";
-
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final boolean cloud;
     private final Scheduler time;
@@ -351,7 +349,7 @@ public final class StandInJira {
 
     private static JsonNode read(HttpCall call) {
         try {
-            return MAPPER.readTree(call.body());
+            return Json.readTree(call.body());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

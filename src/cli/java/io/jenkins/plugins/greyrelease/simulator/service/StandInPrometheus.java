@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.simulator.service;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
 import java.time.Instant;
@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
  * Prometheus' documentation ("Querying basics, HTTP API").
  */
 final class StandInPrometheus {
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** One counter of a gate's query. Any metric and label names are accepted. */
     private static final Pattern COUNTER =
             Pattern.compile("label_replace\\(sum by \\((?<key>\\w+), (?<cluster>\\w+)[^)]*\\)"
@@ -41,7 +40,7 @@ final class StandInPrometheus {
             return usage.handle(call);
         }
         String query = call.query().getOrDefault("query", "");
-        ObjectNode answer = JSON.createObjectNode().put("status", "success");
+        ObjectNode answer = Json.createObjectNode().put("status", "success");
         ArrayNode result = answer.putObject("data").put("resultType", "vector").putArray("result");
         Matcher counter = COUNTER.matcher(query);
         if (query.startsWith("count(")) {
@@ -53,7 +52,7 @@ final class StandInPrometheus {
             } while (counter.find());
         } else {
             return HttpReply.json(
-                    400, JSON.createObjectNode().put("status", "error").put("error", "unknown query"));
+                    400, Json.createObjectNode().put("status", "error").put("error", "unknown query"));
         }
         return HttpReply.json(200, answer);
     }

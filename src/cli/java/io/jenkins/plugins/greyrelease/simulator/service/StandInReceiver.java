@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.simulator.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.notify.Signature;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
@@ -22,7 +22,6 @@ import java.util.function.Consumer;
  */
 public final class StandInReceiver {
     private static final Duration OLDEST = Duration.ofMinutes(15);
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final String secret;
     private final Scheduler scheduler;
@@ -80,7 +79,7 @@ public final class StandInReceiver {
 
     private static JsonNode read(HttpCall call) {
         try {
-            return MAPPER.readTree(call.body());
+            return Json.readTree(call.body());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.simulator.service;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
 import java.io.IOException;
@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  * {@code PercentMetrics} in apache/skywalking calculate.
  */
 final class StandInSkyWalking {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final ZoneOffset ZONE = ZoneOffset.ofHours(8);
     private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("yyyy-MM-dd HHmm");
     private static final Pattern INSTANCES = Pattern.compile("(s\\d+): listInstances\\(serviceId: \"([^\"]*)\"");
@@ -43,11 +42,11 @@ final class StandInSkyWalking {
     HttpReply handle(HttpCall call) {
         String query;
         try {
-            query = JSON.readTree(call.body()).path("query").asText();
+            query = Json.readTree(call.body()).path("query").asText();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        ObjectNode answer = JSON.createObjectNode();
+        ObjectNode answer = Json.createObjectNode();
         ObjectNode data = answer.putObject("data");
         if (query.contains("listServices")) {
             data.putObject("getTimeInfo")

@@ -1,11 +1,11 @@
 package io.jenkins.plugins.greyrelease.simulator.service;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
 import java.math.BigDecimal;
@@ -22,7 +22,6 @@ import java.util.regex.Pattern;
  * container has used half of what it requests, for a week and at every hour. Nothing restarted, and no disk was used.
  */
 final class StandInUsage {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern CLUSTERS = Pattern.compile("count by \\((?<label>\\w+)\\) .*");
     private static final Pattern CLUSTER = Pattern.compile("\\{\\w+=\"(?<name>[^\"]*)\",");
     private static final Pattern NAMESPACES = Pattern.compile("namespace=~\"(?<names>[^\"]*)\"");
@@ -49,7 +48,7 @@ final class StandInUsage {
 
     HttpReply handle(HttpCall call) {
         String query = call.query().get("query");
-        ObjectNode answer = JSON.createObjectNode().put("status", "success");
+        ObjectNode answer = Json.createObjectNode().put("status", "success");
         ObjectNode data =
                 answer.putObject("data").put("resultType", call.path().endsWith("query_range") ? "matrix" : "vector");
         ArrayNode result = data.putArray("result");

@@ -1,13 +1,13 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.Manifest;
 import io.jenkins.plugins.greyrelease.image.Platform;
 import io.jenkins.plugins.greyrelease.image.Registry;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,8 +25,6 @@ import java.util.stream.Collectors;
  * @param parts by platform, in the order they were wanted
  */
 public record BaseImage(Optional<ImageRef> name, Registry registry, Map<Platform, Part> parts) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** The documents for one platform. */
     public record Part(JsonNode manifest, JsonNode config, List<Descriptor> layers) {}
 
@@ -35,7 +33,7 @@ public record BaseImage(Optional<ImageRef> name, Registry registry, Map<Platform
         Map<Platform, Part> parts = new LinkedHashMap<>();
         (wanted.isEmpty() ? List.of(Platforms.USUAL) : wanted)
                 .forEach(platform ->
-                        parts.put(platform, new Part(JSON.createObjectNode(), JSON.createObjectNode(), List.of())));
+                        parts.put(platform, new Part(Json.createObjectNode(), Json.createObjectNode(), List.of())));
         return new BaseImage(Optional.empty(), null, parts);
     }
 
@@ -138,7 +136,7 @@ public record BaseImage(Optional<ImageRef> name, Registry registry, Map<Platform
 
         private JsonNode json(byte[] document) {
             try {
-                return JSON.readTree(document);
+                return Json.readTree(document);
             } catch (IOException e) {
                 throw new BuildFailure(
                         "the base image " + image + " has a configuration that is no JSON: " + e.getMessage());

@@ -1,11 +1,11 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.Manifest;
 import io.jenkins.plugins.greyrelease.image.Registry;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
  * @param name of the base as it was named; empty: it says nothing
  */
 public record BaseLabels(Digest image, Optional<Digest> base, Optional<String> name) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String DOCKER_CONFIG = "application/vnd.docker.container.image.v1+json";
 
     /**
@@ -90,7 +89,7 @@ public record BaseLabels(Digest image, Optional<Digest> base, Optional<String> n
     private static Map<String, String> labels(byte[] config) {
         Map<String, String> labels = new HashMap<>();
         try {
-            JsonNode all = JSON.readTree(config).at("/config/Labels");
+            JsonNode all = Json.readTree(config).at("/config/Labels");
             all.properties()
                     .forEach(each -> labels.put(each.getKey(), each.getValue().asText()));
         } catch (IOException e) {

@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.image.build;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
@@ -11,6 +10,7 @@ import io.jenkins.plugins.greyrelease.image.MediaTypes;
 import io.jenkins.plugins.greyrelease.image.Platform;
 import io.jenkins.plugins.greyrelease.image.build.BaseDefinition.Settings;
 import io.jenkins.plugins.greyrelease.image.layer.LayerFile;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +22,6 @@ import java.util.SortedMap;
  * stays as it is: it may matter to whoever runs the image (a stop signal, a health check, the variant of a CPU).
  */
 final class ImageAssembly {
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** The kind of an image's configuration. */
     static final String CONFIG = "application/vnd.oci.image.config.v1+json";
     /** The kind of the layers that are made here. */
@@ -124,13 +123,13 @@ final class ImageAssembly {
             variables.put(pair[0], pair.length > 1 ? pair[1] : "");
         });
         variables.putAll(added);
-        ArrayNode list = JSON.createArrayNode();
+        ArrayNode list = Json.createArrayNode();
         variables.forEach((name, value) -> list.add(name + "=" + value));
         return list;
     }
 
     private static ArrayNode texts(List<String> texts) {
-        ArrayNode list = JSON.createArrayNode();
+        ArrayNode list = Json.createArrayNode();
         texts.forEach(list::add);
         return list;
     }
@@ -142,7 +141,7 @@ final class ImageAssembly {
      * @param config the configuration
      */
     static byte[] manifest(JsonNode base, Descriptor config, Addition addition) {
-        ObjectNode manifest = JSON.createObjectNode().put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_MANIFEST);
+        ObjectNode manifest = Json.createObjectNode().put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_MANIFEST);
         write(config, manifest.putObject("config"));
         ArrayNode layers = manifest.putArray("layers");
         for (JsonNode each : base.path("layers")) {
@@ -163,7 +162,7 @@ final class ImageAssembly {
 
     /** The index over the manifests of several platforms, in their order. */
     static byte[] index(Map<Platform, Descriptor> manifests, SortedMap<String, String> labels) {
-        ObjectNode index = JSON.createObjectNode().put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_INDEX);
+        ObjectNode index = Json.createObjectNode().put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_INDEX);
         ArrayNode list = index.putArray("manifests");
         manifests.forEach((platform, manifest) -> {
             ObjectNode entry = list.addObject();
@@ -190,7 +189,7 @@ final class ImageAssembly {
 
     private static byte[] bytes(JsonNode document) {
         try {
-            return JSON.writeValueAsBytes(document);
+            return Json.writeValueAsBytes(document);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a document of an image cannot be written", e);
         }

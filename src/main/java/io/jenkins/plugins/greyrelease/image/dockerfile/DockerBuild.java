@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.image.dockerfile;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.Manifest;
@@ -21,6 +20,7 @@ import io.jenkins.plugins.greyrelease.image.build.VersionTags;
 import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +34,6 @@ import java.util.concurrent.CompletionException;
  * cluster, pushed by its digest. The registry is asked what is there, and only then the version's tag is set.
  */
 public final class DockerBuild {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final BuildContext bench;
     private final BuildCluster buildCluster;
     private final ImageDestination destination;
@@ -257,7 +255,7 @@ public final class DockerBuild {
                         destination.registry(), repository, manifest.blobs().get(0))
                 .thenApply(bytes -> {
                     try {
-                        return JSON.readTree(bytes);
+                        return Json.readTree(bytes);
                     } catch (IOException e) {
                         throw new BuildFailure("what was pushed to " + repository + " has a configuration that is no"
                                 + " JSON: " + e.getMessage());

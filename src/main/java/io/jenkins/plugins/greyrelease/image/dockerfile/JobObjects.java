@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.image.dockerfile;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -14,6 +13,7 @@ import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.image.build.JsonBytes;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.fleet.DockerHub;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,7 +38,6 @@ final class JobObjects {
 
     static final String DOCKERFILE = "Dockerfile";
     static final String BUILDER = "buildkitd.toml";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final BuildOrder order;
     private final String name;
@@ -116,7 +115,7 @@ final class JobObjects {
 
     /** Who the builder is at the registries, as {@code docker login} would write it. */
     Secret secret(Job owner) {
-        ObjectNode document = JSON.createObjectNode();
+        ObjectNode document = Json.createObjectNode();
         ObjectNode all = document.putObject("auths");
         for (BuildOrder.Door door : order.doors()) {
             String host = door.host().equals(DockerHub.NAME) ? "https://index.docker.io/v1/" : door.host();

@@ -22,7 +22,6 @@ import static j2html.TagCreator.thead;
 import static j2html.TagCreator.tr;
 import static j2html.TagCreator.ul;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.approval.Approval;
@@ -30,6 +29,7 @@ import io.jenkins.plugins.greyrelease.approval.ApprovalJson;
 import io.jenkins.plugins.greyrelease.approval.RecordedVote;
 import io.jenkins.plugins.greyrelease.approval.Vote;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import j2html.tags.ContainerTag;
 import j2html.tags.DomContent;
 import java.util.List;
@@ -41,7 +41,6 @@ import java.util.regex.Pattern;
 /** Records of approvals as HTML for one reader, and as JSON. */
 public final class ApprovalsMarkup {
     private static final List<String> COLUMNS = List.of("Who", "Vote", "When", "From", "Comment", "Counts");
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static final Pattern ADDRESS = Pattern.compile("https?://[^\\s<>\"]+[^\\s<>\".,;:!?)]");
 
@@ -182,7 +181,7 @@ public final class ApprovalsMarkup {
 
     /** All records, oldest first; open ones with the summary for voters. */
     static String json(List<Approval> approvals, Function<Approval, List<String>> briefing) {
-        ObjectNode root = JSON.createObjectNode();
+        ObjectNode root = Json.createObjectNode();
         ArrayNode all = root.putArray("approvals");
         for (Approval approval : approvals) {
             ObjectNode node = ApprovalJson.tree(approval);

@@ -1,22 +1,20 @@
 package io.jenkins.plugins.greyrelease.jenkins.failover;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress;
 import io.jenkins.plugins.greyrelease.failover.MoveProgress.State;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The format in which a run stores the moves of a failover. */
 final class MovesJson {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private MovesJson() {}
 
     static String write(List<MoveProgress> moves) {
-        ArrayNode array = JSON.createArrayNode();
+        ArrayNode array = Json.createArrayNode();
         moves.forEach(move -> array.addObject()
                 .put("app", move.app())
                 .put("from", move.from())
@@ -30,7 +28,7 @@ final class MovesJson {
     static List<MoveProgress> read(String json) {
         List<MoveProgress> moves = new ArrayList<>();
         try {
-            JSON.readTree(json)
+            Json.readTree(json)
                     .forEach(move -> moves.add(new MoveProgress(
                             move.path("app").asText(),
                             move.path("from").asText(),

@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Map;
@@ -24,6 +24,6 @@ final class RefusedInBlueOcean extends RuntimeException implements HttpResponse 
     public void generateResponse(StaplerRequest2 request, StaplerResponse2 response, Object node) throws IOException {
         response.setStatus(HttpServletResponse.SC_BAD_REQUEST);
         response.setContentType("application/json;charset=UTF-8");
-        new ObjectMapper().writeValue(response.getOutputStream(), Map.of("message", getMessage()));
+        Json.writer().writeValue(response.getOutputStream(), Map.of("message", getMessage()));
     }
 }

@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import hudson.model.Run;
 import hudson.model.TextParameterDefinition;
 import io.jenkins.plugins.greyrelease.jenkins.approval.ApprovalsMarkup;
@@ -10,6 +9,7 @@ import io.jenkins.plugins.greyrelease.jenkins.approval.VoteOrigin;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
 import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs.Comment;
 import io.jenkins.plugins.greyrelease.step.approval.VoteRequest;
 import java.util.ArrayList;
@@ -18,7 +18,6 @@ import org.kohsuke.stapler.Stapler;
 /** What a vote's form has between the question and the buttons: the briefing, and a field for a comment. */
 public final class VoteField extends TextParameterDefinition {
     private static final long serialVersionUID = 1L;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final String question;
     private final ArrayList<String> briefing;
@@ -92,9 +91,9 @@ public final class VoteField extends TextParameterDefinition {
             return "";
         }
         try {
-            JsonNode fields = JSON.readTree(form).path("parameter");
+            JsonNode fields = Json.readTree(form).path("parameter");
             for (JsonNode field :
-                    fields.isArray() ? fields : JSON.createArrayNode().add(fields)) {
+                    fields.isArray() ? fields : Json.createArrayNode().add(fields)) {
                 if (field.path("name").asText().equals(RoundContext.COMMENT)) {
                     return field.path("value").asText();
                 }

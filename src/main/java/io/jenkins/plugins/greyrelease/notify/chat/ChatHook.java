@@ -2,11 +2,12 @@ package io.jenkins.plugins.greyrelease.notify.chat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.notify.NoticeReceiver;
 import io.jenkins.plugins.greyrelease.notify.NoticeRequest;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -16,8 +17,6 @@ import java.util.Optional;
  * kept among the credentials.
  */
 final class ChatHook {
-    static final ObjectMapper JSON = new ObjectMapper();
-
     private ChatHook() {}
 
     /**
@@ -39,7 +38,7 @@ final class ChatHook {
             return new NoticeRequest(
                     URI.create(address),
                     Map.of("Content-Type", "application/json; charset=utf-8"),
-                    JSON.writeValueAsBytes(body));
+                    Json.writeValueAsBytes(body));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("writing to a chat as JSON", e);
         } catch (IllegalArgumentException e) {
@@ -57,9 +56,9 @@ final class ChatHook {
     static Optional<String> refusal(String answer, String code, String words) {
         JsonNode said;
         try {
-            said = JSON.readTree(answer);
+            said = Json.readTree(answer);
         } catch (JsonProcessingException e) {
-            said = JSON.nullNode();
+            said = NullNode.getInstance();
         }
         if (!said.path(code).isInt()) {
             return Optional.of("the answer has no '" + code + "': is that the address of the chat?");

@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.notify.NoticeForm;
 import io.jenkins.plugins.greyrelease.notify.NoticeReceiver;
 import io.jenkins.plugins.greyrelease.notify.NoticeRequest;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -35,7 +36,7 @@ public final class DingTalkForm implements NoticeForm {
             address +=
                     "&timestamp=" + at.toEpochMilli() + "&sign=" + URLEncoder.encode(signature, StandardCharsets.UTF_8);
         }
-        ObjectNode body = ChatHook.JSON.createObjectNode().put("msgtype", "text");
+        ObjectNode body = Json.createObjectNode().put("msgtype", "text");
         body.putObject("text").put("content", ChatMessage.of(notice).plain());
         return ChatHook.request(address, body);
     }

@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.notify.NoticeForm;
 import io.jenkins.plugins.greyrelease.notify.NoticeReceiver;
 import io.jenkins.plugins.greyrelease.notify.NoticeRequest;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public final class FeishuForm implements NoticeForm {
 
     @Override
     public NoticeRequest write(Notice notice, NoticeReceiver receiver, Instant at) {
-        ObjectNode body = ChatHook.JSON.createObjectNode();
+        ObjectNode body = Json.createObjectNode();
         if (!receiver.secret().isEmpty()) {
             String second = Long.toString(at.getEpochSecond());
             byte[] signature = Hashes.hmac(second + "\n" + receiver.secret(), new byte[0]);

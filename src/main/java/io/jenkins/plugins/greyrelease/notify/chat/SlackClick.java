@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.notify.Notice;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -35,8 +36,7 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
     public record Target(String run, Notice.Ballot ballot, String notification) {
 
         String written() {
-            return ChatHook.JSON
-                    .createObjectNode()
+            return Json.createObjectNode()
                     .put("run", run)
                     .put("approval", ballot.approval())
                     .put("code", ballot.code())
@@ -45,7 +45,7 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
         }
 
         private static Target read(String written) throws JsonProcessingException {
-            JsonNode value = ChatHook.JSON.readTree(written);
+            JsonNode value = Json.readTree(written);
             return new Target(
                     value.path("run").asText(),
                     new Notice.Ballot(
@@ -89,8 +89,8 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
             return Optional.empty();
         }
         try {
-            JsonNode said = ChatHook.JSON.readTree(
-                    URLDecoder.decode(form.substring("payload=".length()), StandardCharsets.UTF_8));
+            JsonNode said =
+                    Json.readTree(URLDecoder.decode(form.substring("payload=".length()), StandardCharsets.UTF_8));
             JsonNode action = said.path("actions").path(0);
             String button = action.path("action_id").asText();
             if (!button.equals(YES) && !button.equals(NO)) {

@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.notify.Notice;
 import io.jenkins.plugins.greyrelease.notify.NoticeForm;
 import io.jenkins.plugins.greyrelease.notify.NoticeReceiver;
 import io.jenkins.plugins.greyrelease.notify.NoticeRequest;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.Instant;
 
 /**
@@ -28,7 +29,7 @@ public final class SlackForm implements NoticeForm {
     public NoticeRequest write(Notice notice, NoticeReceiver receiver, Instant at) {
         ChatMessage message = ChatMessage.of(notice);
         // what notifications on a phone show
-        ObjectNode body = ChatHook.JSON.createObjectNode().put("text", escaped(message.text()));
+        ObjectNode body = Json.createObjectNode().put("text", escaped(message.text()));
         ArrayNode blocks = body.putArray("blocks");
         section(blocks, "plain_text", message.text());
         if (!message.link().isEmpty()) {

@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.notify.Notice;
 import io.jenkins.plugins.greyrelease.notify.NoticeForm;
 import io.jenkins.plugins.greyrelease.notify.NoticeReceiver;
 import io.jenkins.plugins.greyrelease.notify.NoticeRequest;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.Instant;
 
 /**
@@ -26,7 +27,7 @@ public final class TeamsForm implements NoticeForm {
     @Override
     public NoticeRequest write(Notice notice, NoticeReceiver receiver, Instant at) {
         ChatMessage message = ChatMessage.of(notice);
-        ObjectNode body = ChatHook.JSON.createObjectNode().put("type", "message");
+        ObjectNode body = Json.createObjectNode().put("type", "message");
         ObjectNode attachment =
                 body.putArray("attachments").addObject().put("contentType", "application/vnd.microsoft.card.adaptive");
         ObjectNode card = attachment

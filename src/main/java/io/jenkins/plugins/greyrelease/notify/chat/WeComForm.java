@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.notify.Notice;
 import io.jenkins.plugins.greyrelease.notify.NoticeForm;
 import io.jenkins.plugins.greyrelease.notify.NoticeReceiver;
 import io.jenkins.plugins.greyrelease.notify.NoticeRequest;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -26,7 +27,7 @@ public final class WeComForm implements NoticeForm {
 
     @Override
     public NoticeRequest write(Notice notice, NoticeReceiver receiver, Instant at) {
-        ObjectNode body = ChatHook.JSON.createObjectNode().put("msgtype", "text");
+        ObjectNode body = Json.createObjectNode().put("msgtype", "text");
         body.putObject("text")
                 .put("content", ChatMessage.of(notice).withoutTags().plain(LONGEST));
         return ChatHook.request(ChatHook.address(receiver, "?key="), body);

@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.release.action;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -15,6 +14,7 @@ import io.jenkins.plugins.greyrelease.kube.DeleteOptions.Propagation;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +24,6 @@ import java.util.TreeMap;
 public final class ReplicaSetWrites {
     /** The value that the selector's labels have on a parked ReplicaSet; no Deployment selects it. */
     private static final String ASIDE = "grey-release-parked";
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private ReplicaSetWrites() {}
 
@@ -134,7 +132,7 @@ public final class ReplicaSetWrites {
 
     private static String write(Map<String, String> labels) {
         try {
-            return JSON.writeValueAsString(labels);
+            return Json.writeValueAsString(labels);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("labels cannot be written as JSON: " + labels, e);
         }
@@ -142,7 +140,7 @@ public final class ReplicaSetWrites {
 
     private static Map<String, String> read(String json, ReplicaSet set) {
         try {
-            return JSON.readValue(json, new TypeReference<TreeMap<String, String>>() {});
+            return Json.readValue(json, new TypeReference<TreeMap<String, String>>() {});
         } catch (JsonProcessingException e) {
             // Somebody edited the annotation. The deployment controller gave the ReplicaSet the same labels as its
             // template.

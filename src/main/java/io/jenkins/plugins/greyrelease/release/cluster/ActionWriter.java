@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.release.cluster;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -19,6 +18,7 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Update;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Write;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,8 +26,6 @@ import java.util.stream.Stream;
 
 /** Turns actions into calls of {@link Cluster}. */
 final class ActionWriter {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private ActionWriter() {}
 
     /**
@@ -132,11 +130,11 @@ final class ActionWriter {
                                         Kind.CONFIG_MAP,
                                         meta.getNamespace(),
                                         meta.getName(),
-                                        Patch.merge(JSON.createObjectNode()
+                                        Patch.merge(Json.createObjectNode()
                                                 .set(
                                                         "metadata",
-                                                        JSON.createObjectNode()
-                                                                .set("labels", JSON.valueToTree(meta.getLabels())))
+                                                        Json.createObjectNode()
+                                                                .set("labels", Json.valueToTree(meta.getLabels())))
                                                 .toString()),
                                         WriteOptions.FOR_REAL)
                                 : CompletableFuture.failedFuture(failure))

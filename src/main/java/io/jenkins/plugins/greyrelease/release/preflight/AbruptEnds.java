@@ -1,11 +1,11 @@
 package io.jenkins.plugins.greyrelease.release.preflight;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
 
 /**
@@ -18,8 +18,6 @@ final class AbruptEnds {
 
     /** What Kubernetes sets where {@code terminationGracePeriodSeconds} is not said. */
     private static final int USUAL_GRACE = 30;
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private AbruptEnds() {}
 
@@ -46,7 +44,7 @@ final class AbruptEnds {
     /** A strategic merge patch: it finds the container by its name. Kubernetes wants a grace period above the sleep. */
     private static ObjectNode patch(String app, PodTemplateSpec template) {
         Container own = PodImages.ownFirst(app, template).get(0);
-        ObjectNode patch = JSON.createObjectNode();
+        ObjectNode patch = Json.createObjectNode();
         ObjectNode pod = patch.putObject("spec").putObject("template").putObject("spec");
         Long grace = template.getSpec().getTerminationGracePeriodSeconds();
         if (grace != null && grace <= SECONDS) {

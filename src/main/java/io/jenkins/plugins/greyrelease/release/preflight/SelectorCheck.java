@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.preflight;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Service;
@@ -10,13 +9,12 @@ import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppObjects;
 import io.jenkins.plugins.greyrelease.release.snapshot.PreflightObjects;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Checks that Services, budgets and policies that select the stable pods select the canary's too. */
 final class SelectorCheck {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final Map<String, String> stable;
     private final Map<String, String> canary;
     private final Problems problems;
@@ -64,7 +62,7 @@ final class SelectorCheck {
     }
 
     private void subsets(GenericKubernetesResource rule) {
-        JsonNode subsets = JSON.<JsonNode>valueToTree(rule.getAdditionalProperties())
+        JsonNode subsets = Json.<JsonNode>valueToTree(rule.getAdditionalProperties())
                 .path("spec")
                 .path("subsets");
         for (JsonNode subset : subsets) {

@@ -1,9 +1,10 @@
 package io.jenkins.plugins.greyrelease.release.preflight;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -24,7 +25,6 @@ import java.util.stream.Stream;
  * changed}.
  */
 public final class TemplateChanges {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern SHOWN = Pattern.compile(".*\\.(image|resources\\..*)");
 
     private TemplateChanges() {}
@@ -49,7 +49,7 @@ public final class TemplateChanges {
     /** A line for each part that differs: images first, above all that of the app's own container, then by name. */
     static List<String> of(String app, PodTemplateSpec before, PodTemplateSpec after) {
         List<String> lines = new ArrayList<>();
-        compare("", JSON.valueToTree(before), JSON.valueToTree(after), lines);
+        compare("", Json.valueToTree(before), Json.valueToTree(after), lines);
         List<String> images = new ArrayList<>(Stream.concat(
                         PodImages.ownFirst(app, after).stream()
                                 .map(container -> "spec.containers." + container.getName() + ".image: "),
@@ -78,8 +78,8 @@ public final class TemplateChanges {
         for (String name : names) {
             compare(
                     path.isEmpty() ? name : path + "." + name,
-                    old.getOrDefault(name, JSON.missingNode()),
-                    fresh.getOrDefault(name, JSON.missingNode()),
+                    old.getOrDefault(name, MissingNode.getInstance()),
+                    fresh.getOrDefault(name, MissingNode.getInstance()),
                     lines);
         }
     }

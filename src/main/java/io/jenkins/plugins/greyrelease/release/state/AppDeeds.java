@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.release.state;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
@@ -10,6 +9,7 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +30,6 @@ public final class AppDeeds {
 
     private static final int LONGEST_TEXT = 1000;
     private static final int TRIES = 5;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private AppDeeds() {}
 
@@ -69,7 +68,7 @@ public final class AppDeeds {
         String text =
                 deed.text().length() <= LONGEST_TEXT ? deed.text() : deed.text().substring(0, LONGEST_TEXT) + "…";
         List<String> lines = new ArrayList<>(lines(map));
-        lines.add(JSON.createObjectNode()
+        lines.add(Json.createObjectNode()
                 .put("at", deed.at().toString())
                 .put("by", deed.by())
                 .put("text", text)
@@ -93,7 +92,7 @@ public final class AppDeeds {
 
     private static Optional<Deed> read(String text) {
         try {
-            JsonNode line = JSON.readTree(text);
+            JsonNode line = Json.readTree(text);
             return Optional.of(new Deed(
                     Instant.parse(line.path("at").asText()),
                     line.path("by").asText(),

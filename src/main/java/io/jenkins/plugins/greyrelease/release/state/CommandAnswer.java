@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.release.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.Optional;
 
 /**
@@ -16,7 +16,6 @@ public record CommandAnswer(boolean done, String words) {
     public static final String KEY = "answer";
 
     private static final String DONE = "done";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Earlier versions write and read the words alone, and compare them with these: never change them. */
     private static final String REFUSED = "refused: ";
@@ -40,7 +39,7 @@ public record CommandAnswer(boolean done, String words) {
 
     /** The value that the line keeps beside the words. */
     public ObjectNode json() {
-        return JSON.createObjectNode().put(DONE, done);
+        return Json.createObjectNode().put(DONE, done);
     }
 
     /**

@@ -2,11 +2,11 @@ package io.jenkins.plugins.greyrelease.release.state;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,8 +29,6 @@ public record ExcludedCluster(String cluster, String release, Instant at, String
 
     /** An id that no release has. */
     private static final String NONE = "none";
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** A cluster that a person left out without naming the release. */
     public static ExcludedCluster asked(String cluster, Instant at) {
@@ -62,7 +60,7 @@ public record ExcludedCluster(String cluster, String release, Instant at, String
     static List<ExcludedCluster> read(String text) {
         List<ExcludedCluster> found = new ArrayList<>();
         try {
-            for (JsonNode each : JSON.readTree(text)) {
+            for (JsonNode each : Json.readTree(text)) {
                 found.add(new ExcludedCluster(
                         each.path("cluster").asText(),
                         each.path("release").asText(),
@@ -78,7 +76,7 @@ public record ExcludedCluster(String cluster, String release, Instant at, String
 
     /** As JSON. */
     static String write(List<ExcludedCluster> all) {
-        ArrayNode array = JSON.createArrayNode();
+        ArrayNode array = Json.createArrayNode();
         all.forEach(each -> array.addObject()
                 .put("cluster", each.cluster())
                 .put("release", each.release())

@@ -2,15 +2,13 @@ package io.jenkins.plugins.greyrelease.release.state;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
 
 /** Reads lines of a {@link ReleaseRecord}. Pure. */
 public final class RecordLines {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private RecordLines() {}
 
     /** When a line was written, and by which release. */
@@ -20,7 +18,7 @@ public final class RecordLines {
     public static Optional<Line> newest(String events) {
         return events.lines().reduce((first, second) -> second).flatMap(text -> {
             try {
-                JsonNode line = JSON.readTree(text);
+                JsonNode line = Json.readTree(text);
                 return Optional.of(new Line(
                         Instant.parse(line.path("at").asText()),
                         line.path("release").asText()));
@@ -39,7 +37,7 @@ public final class RecordLines {
                 .reduce((first, second) -> second)
                 .map(line -> {
                     try {
-                        JsonNode read = JSON.readTree(line);
+                        JsonNode read = Json.readTree(line);
                         String text = read.path("text").asText();
                         return CommandAnswer.read(read, text.substring(text.indexOf(said) + said.length()));
                     } catch (JsonProcessingException | IndexOutOfBoundsException e) {

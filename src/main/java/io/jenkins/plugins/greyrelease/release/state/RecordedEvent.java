@@ -2,8 +2,8 @@ package io.jenkins.plugins.greyrelease.release.state;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -21,8 +21,6 @@ import java.util.Optional;
  * @param line the whole line, with what it has beside
  */
 public record RecordedEvent(Instant at, String release, Optional<Kind> kind, int batch, String text, JsonNode line) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** All lines, the oldest first. Skips those that cannot be read: somebody edited them. */
     public static List<RecordedEvent> all(String events) {
         return events.lines().flatMap(line -> read(line).stream()).toList();
@@ -35,7 +33,7 @@ public record RecordedEvent(Instant at, String release, Optional<Kind> kind, int
 
     private static Optional<RecordedEvent> read(String text) {
         try {
-            JsonNode line = JSON.readTree(text);
+            JsonNode line = Json.readTree(text);
             String kind = line.path("kind").asText();
             return Optional.of(new RecordedEvent(
                     Instant.parse(line.path("at").asText()),

@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.release.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,8 +40,6 @@ public record ReleaseBeginning(
     /** Its key in the line. */
     public static final String KEY = "begins";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** All that earlier versions write. */
     private static final Pattern TEXT = Pattern.compile(
             "its turn: (\\d+) pods, (?:(back to )?image (?:[^ ,=]+=)?)?(.+?), plan ([0-9a-f]+)", Pattern.DOTALL);
@@ -54,7 +52,7 @@ public record ReleaseBeginning(
 
     /** As JSON for the line. */
     public ObjectNode json() {
-        ObjectNode node = JSON.createObjectNode().put("by", by);
+        ObjectNode node = Json.createObjectNode().put("by", by);
         from.forEach(node.putArray("from")::add);
         to.forEach(node.putArray("to")::add);
         sizes.forEach(node.putArray("sizes")::add);

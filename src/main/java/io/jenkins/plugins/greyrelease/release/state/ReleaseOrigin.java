@@ -2,9 +2,9 @@ package io.jenkins.plugins.greyrelease.release.state;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -19,8 +19,6 @@ import java.util.concurrent.CompletableFuture;
 public record ReleaseOrigin(String by, Instant since) {
     /** Its key in the record. */
     public static final String KEY = "begun.json";
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Who began a release, if the record of a cluster knows. */
     public static CompletableFuture<Optional<ReleaseOrigin>> find(
@@ -38,7 +36,7 @@ public record ReleaseOrigin(String by, Instant since) {
 
     /** As JSON for the record. */
     public String write(String release) {
-        return JSON.createObjectNode()
+        return Json.createObjectNode()
                 .put("release", release)
                 .put("by", by)
                 .put("at", since.toString())
@@ -48,7 +46,7 @@ public record ReleaseOrigin(String by, Instant since) {
     /** Reads what {@link #write} wrote; empty if it is about another release, or somebody spoiled it. */
     static Optional<ReleaseOrigin> read(String text, String release) {
         try {
-            JsonNode node = JSON.readTree(text);
+            JsonNode node = Json.readTree(text);
             return release.equals(node.path("release").asText())
                     ? Optional.of(new ReleaseOrigin(
                             node.path("by").asText(),

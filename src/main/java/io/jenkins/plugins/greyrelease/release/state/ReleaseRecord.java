@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.release.state;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -13,6 +12,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -70,8 +70,6 @@ public final class ReleaseRecord {
     private static final Duration GATHER = Duration.ofSeconds(5);
     /** How long the end of a release waits for the record to be written. */
     private static final Duration LAST = Duration.ofMinutes(2);
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Cluster cluster;
     private final String namespace;
@@ -172,7 +170,7 @@ public final class ReleaseRecord {
 
     /** As {@link #note(String, ReleaseEvent)}, with one more key, which is left out if empty. */
     public void note(String release, ReleaseEvent event, String key, Optional<ObjectNode> more) {
-        ObjectNode line = JSON.createObjectNode();
+        ObjectNode line = Json.createObjectNode();
         line.put("at", event.at().toString());
         line.put("release", release);
         line.put("kind", event.kind().name());

@@ -2,8 +2,8 @@ package io.jenkins.plugins.greyrelease.release.state;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.jenkins.plugins.greyrelease.plan.BatchSize;
@@ -16,6 +16,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.RollbackTarget;
 import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,6 @@ import java.util.stream.StreamSupport;
  * configuration and a patch only the hash is kept.
  */
 public final class ReleaseSpecJson {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CHANGE = "change";
     private static final String PATCH = "patch";
 
@@ -51,7 +51,7 @@ public final class ReleaseSpecJson {
 
     /** One line of JSON. */
     static String write(ReleaseSpec spec) {
-        ObjectNode node = JSON.createObjectNode();
+        ObjectNode node = Json.createObjectNode();
         node.put("app", spec.app());
         node.put("namespace", spec.namespace());
         change(node.putObject(CHANGE), spec.change());
@@ -92,7 +92,7 @@ public final class ReleaseSpecJson {
      */
     static Optional<ReleaseSpec> read(String text, String plan) {
         try {
-            JsonNode node = JSON.readTree(text);
+            JsonNode node = Json.readTree(text);
             return change(node.path(CHANGE)).map(change -> spec(node, change)).filter(spec -> PlanBinding.label(
                             PlanBinding.of(spec).hash())
                     .equals(plan));
@@ -117,12 +117,12 @@ public final class ReleaseSpecJson {
 
     private static JsonNode request(Optional<ConfigMap> record) {
         try {
-            return JSON.readTree(record.flatMap(each -> Optional.ofNullable(each.getData()))
+            return Json.readTree(record.flatMap(each -> Optional.ofNullable(each.getData()))
                     .map(data -> data.get(ReleaseRecord.REQUEST))
                     .orElse("{}"));
         } catch (JsonProcessingException e) {
             // somebody edited the record: as if it said nothing
-            return JSON.missingNode();
+            return MissingNode.getInstance();
         }
     }
 

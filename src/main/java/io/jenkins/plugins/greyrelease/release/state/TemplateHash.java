@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +9,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +26,6 @@ public final class TemplateHash {
     /** The label that the deployment controller adds to ReplicaSets and pods. */
     public static final String POD_TEMPLATE_HASH = "pod-template-hash";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<String> QUANTITIES = Set.of("limits", "requests", "overhead", "capacity");
     private static final Set<String> SINGLE_QUANTITIES = Set.of("sizeLimit", "divisor");
 
@@ -122,7 +121,7 @@ public final class TemplateHash {
     }
 
     private static JsonNode canonical(PodTemplateSpec template) {
-        return canonical(JSON.valueToTree(withoutHash(template)), "");
+        return canonical(Json.valueToTree(withoutHash(template)), "");
     }
 
     private static JsonNode canonical(JsonNode node, String name) {

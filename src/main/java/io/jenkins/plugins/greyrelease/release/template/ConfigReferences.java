@@ -2,13 +2,13 @@ package io.jenkins.plugins.greyrelease.release.template;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.Configuration;
 import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +22,6 @@ import java.util.function.Predicate;
  * release. Pure.
  */
 public final class ConfigReferences {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** The fields of a pod that hold the name of a ConfigMap, with what is read of it. */
     private static final Set<String> SOURCES = Set.of("configMap", "configMapRef", "configMapKeyRef");
 
@@ -34,7 +32,7 @@ public final class ConfigReferences {
     /** The names of all ConfigMaps that the template names. */
     public static Set<String> names(PodTemplateSpec template) {
         Set<String> names = new TreeSet<>();
-        found(JSON.valueToTree(template), any -> true)
+        found(Json.valueToTree(template), any -> true)
                 .forEach(source -> names.add(source.path(NAME).asText()));
         return names;
     }
@@ -47,7 +45,7 @@ public final class ConfigReferences {
 
     /** The files of the configuration that the template selects with {@code items}, {@code key} or {@code subPath}. */
     public static Set<String> readByName(PodTemplateSpec template, Configuration config, String app) {
-        JsonNode tree = JSON.valueToTree(template);
+        JsonNode tree = Json.valueToTree(template);
         Predicate<String> own = own(config.place(), app);
         Set<String> files = new TreeSet<>();
         found(tree, own).forEach(source -> files.addAll(source.findValuesAsText("key")));
@@ -72,7 +70,7 @@ public final class ConfigReferences {
     static Optional<PodTemplateSpec> with(
             Configuration config, PodTemplateSpec template, String app, Problems problems) {
         Problems mine = new Problems();
-        ObjectNode tree = JSON.valueToTree(template);
+        ObjectNode tree = Json.valueToTree(template);
         String image = PodImages.ownFirst(app, template).get(0).getImage();
         config.place().mountPath().ifPresent(path -> new ConfigMount(path, app, image, mine)
                 .into(tree, config.place()));
@@ -104,7 +102,7 @@ public final class ConfigReferences {
         if (released.size() != 1) {
             return wanted;
         }
-        ObjectNode tree = JSON.valueToTree(wanted);
+        ObjectNode tree = Json.valueToTree(wanted);
         List<ObjectNode> plain = found(tree, Configuration.plainName(app)::equals);
         plain.forEach(source -> source.put(NAME, released.get(0)));
         return plain.isEmpty() ? wanted : template(tree);
@@ -149,7 +147,7 @@ public final class ConfigReferences {
 
     private static PodTemplateSpec template(JsonNode json) {
         try {
-            return JSON.treeToValue(json, PodTemplateSpec.class);
+            return Json.treeToValue(json, PodTemplateSpec.class);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(
                     "a pod template with another configuration is none: " + e.getOriginalMessage(), e);

@@ -1,12 +1,12 @@
 package io.jenkins.plugins.greyrelease.release.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.jenkins.plugins.greyrelease.release.Configuration;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
  * kubelet reports no error for such a file: it mounts an empty directory in its place.
  */
 public final class ConfigSubPaths {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern VARIABLE = Pattern.compile("\\$\\(([^)]+)\\)");
 
     private final Configuration config;
@@ -94,7 +93,7 @@ public final class ConfigSubPaths {
         List<?> sources = volume.getProjected() == null
                 ? List.of(volume)
                 : volume.getProjected().getSources();
-        return sources.stream().<JsonNode>map(JSON::valueToTree).toList();
+        return sources.stream().<JsonNode>map(Json::valueToTree).toList();
     }
 
     /** A source with {@code items} is checked by {@link ConfigReferences}, and an optional one may lack files. */

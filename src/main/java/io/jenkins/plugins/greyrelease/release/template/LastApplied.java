@@ -2,8 +2,8 @@ package io.jenkins.plugins.greyrelease.release.template;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
@@ -27,7 +28,6 @@ public final class LastApplied {
     /** What {@code kubectl apply} keeps on the object: the file as it was applied. */
     static final String ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String AFTER = "after";
     private static final String TEMPLATE = "template";
 
@@ -46,7 +46,7 @@ public final class LastApplied {
                 .map(note -> object(note.path(TEMPLATE)));
         String text = annotation(stable);
         if (released.isPresent() || text.isBlank()) {
-            return released.or(() -> Optional.of(JSON.createObjectNode()));
+            return released.or(() -> Optional.of(Json.createObjectNode()));
         }
         Optional<ObjectNode> applied = read(text);
         if (applied.isEmpty()) {
@@ -65,7 +65,7 @@ public final class LastApplied {
     /** The names of a manifest's fields; empty for a change that applies none. */
     public static String names(Change change) {
         return change.code().orElse(null) instanceof Change.Manifest manifest
-                ? names("", JSON.valueToTree(manifest.deployment().getSpec().getTemplate()))
+                ? names("", Json.valueToTree(manifest.deployment().getSpec().getTemplate()))
                         .toString()
                 : "";
     }
@@ -101,7 +101,7 @@ public final class LastApplied {
     /** Keeps only names and merge keys: other values may be secrets. */
     private static JsonNode names(String list, JsonNode value) {
         if (value.isObject()) {
-            ObjectNode names = JSON.createObjectNode();
+            ObjectNode names = Json.createObjectNode();
             value.properties()
                     .forEach(field -> names.set(
                             field.getKey(),
@@ -111,16 +111,16 @@ public final class LastApplied {
             return names;
         }
         if (value.isArray() && ApplyMerge.merges(list)) {
-            ArrayNode names = JSON.createArrayNode();
+            ArrayNode names = Json.createArrayNode();
             value.forEach(item -> names.add(names(list, item)));
             return names;
         }
-        return JSON.getNodeFactory().numberNode(0);
+        return IntNode.valueOf(0);
     }
 
     private static Optional<ObjectNode> read(String text) {
         try {
-            return Optional.of(object(JSON.readTree(text)));
+            return Optional.of(object(Json.readTree(text)));
         } catch (JsonProcessingException e) {
             // somebody edited it: the caller decides what that means
             return Optional.empty();
@@ -128,6 +128,6 @@ public final class LastApplied {
     }
 
     private static ObjectNode object(JsonNode node) {
-        return node instanceof ObjectNode object ? object : JSON.createObjectNode();
+        return node instanceof ObjectNode object ? object : Json.createObjectNode();
     }
 }

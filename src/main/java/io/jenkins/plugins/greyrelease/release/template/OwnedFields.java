@@ -2,10 +2,11 @@ package io.jenkins.plugins.greyrelease.release.template;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
 import java.util.Map;
 
@@ -16,17 +17,16 @@ import java.util.Map;
  * <p>Example of how they are written: {@code {f:containers: {k:{"name":"cart"}: {.: {}, f:image: {}}}}}.
  */
 final class OwnedFields {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String FIELD = "f:";
     private static final String ITEM = "k:";
     private static final String ITSELF = ".";
 
-    private final ObjectNode applied = JSON.createObjectNode();
+    private final ObjectNode applied = Json.createObjectNode();
 
     OwnedFields(List<ManagedFieldsEntry> managed) {
-        ObjectNode others = JSON.createObjectNode();
+        ObjectNode others = Json.createObjectNode();
         for (ManagedFieldsEntry entry : managed) {
-            JsonNode spec = JSON.valueToTree(entry.getFieldsV1()).path("f:spec");
+            JsonNode spec = Json.valueToTree(entry.getFieldsV1()).path("f:spec");
             boolean made = "Apply".equals(entry.getOperation()) && spec.has("f:selector");
             add(made ? applied : others, spec.path("f:template"));
         }
@@ -87,8 +87,8 @@ final class OwnedFields {
                 return;
             }
             ObjectNode key = key(field.getKey().substring(ITEM.length()));
-            JsonNode there = ApplyMerge.find(name, now, key).orElse(JSON.missingNode());
-            JsonNode stays = ApplyMerge.find(name, wanted, key).orElse(JSON.missingNode());
+            JsonNode there = ApplyMerge.find(name, now, key).orElse(MissingNode.getInstance());
+            JsonNode stays = ApplyMerge.find(name, wanted, key).orElse(MissingNode.getInstance());
             if (stays.isObject() || field.getValue().has(ITSELF)) {
                 JsonNode old = ApplyMerge.find(name, known, key).orElseGet(() -> {
                     known.add(key);
@@ -107,7 +107,7 @@ final class OwnedFields {
 
     private static ObjectNode key(String json) {
         try {
-            return (ObjectNode) JSON.readTree(json);
+            return (ObjectNode) Json.readTree(json);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("managedFields tell an item of a list by what is no JSON: " + json, e);
         }

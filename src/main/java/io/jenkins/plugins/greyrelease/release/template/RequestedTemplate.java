@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.release.template;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -16,6 +15,7 @@ import io.jenkins.plugins.greyrelease.release.snapshot.PreflightObjects;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,8 +25,6 @@ import java.util.concurrent.CompletableFuture;
  * fields that others set stay.
  */
 public final class RequestedTemplate {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private RequestedTemplate() {}
 
     /**
@@ -97,8 +95,8 @@ public final class RequestedTemplate {
             List<ReplicaSet> owned,
             List<ManagedFieldsEntry> owners,
             Problems problems) {
-        ObjectNode file = JSON.valueToTree(manifest.deployment().getSpec().getTemplate());
-        JsonNode now = JSON.valueToTree(stable.getSpec().getTemplate());
+        ObjectNode file = Json.valueToTree(manifest.deployment().getSpec().getTemplate());
+        JsonNode now = Json.valueToTree(stable.getSpec().getTemplate());
         return LastApplied.template(stable, owned, problems).map(before -> {
             if (!LastApplied.isNoted(stable)) {
                 new OwnedFields(owners).addTo(before, file, now);
@@ -109,7 +107,7 @@ public final class RequestedTemplate {
 
     private static PodTemplateSpec template(JsonNode json) {
         try {
-            return JSON.treeToValue(json, PodTemplateSpec.class);
+            return Json.treeToValue(json, PodTemplateSpec.class);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("two pod templates did not make one: " + e.getOriginalMessage(), e);
         }

@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.release.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.manifest.ConfigDiff;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Redaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
  * hidden where people write texts of their own. Pure.
  */
 public final class TemplateLines {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern TEXTS = Pattern.compile(".*\\.(env|args|command|annotations|httpHeaders)\\b.*");
     private static final String VALUE = "value";
 
@@ -53,7 +52,7 @@ public final class TemplateLines {
 
     private static SortedMap<String, String> lines(PodTemplateSpec template) {
         SortedMap<String, String> lines = new TreeMap<>();
-        JSON.<JsonNode>valueToTree(template)
+        Json.<JsonNode>valueToTree(template)
                 .properties()
                 .forEach(field -> collect(field.getKey(), field.getKey(), field.getValue(), lines));
         return lines;

@@ -1,13 +1,13 @@
 package io.jenkins.plugins.greyrelease.release.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,6 @@ import java.util.TreeMap;
 public record UnappliedFields(List<String> differences, List<String> commands) {
     public static final UnappliedFields NOTHING = new UnappliedFields(List.of(), List.of());
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** Annotations that controllers and kubectl write; files that were exported from a cluster contain them. */
     private static final Set<String> NOBODYS = Set.of(LastApplied.ANNOTATION, "deployment.kubernetes.io/revision");
 
@@ -44,8 +43,8 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
         if (!(change.code().orElse(null) instanceof Change.Manifest manifest)) {
             return NOTHING;
         }
-        ObjectNode file = JSON.valueToTree(manifest.deployment().getSpec());
-        ObjectNode now = JSON.valueToTree(stable.getSpec());
+        ObjectNode file = Json.valueToTree(manifest.deployment().getSpec());
+        ObjectNode now = Json.valueToTree(stable.getSpec());
         now.put("replicas", pods);
         List<String> differences = new ArrayList<>();
         JsonNode selector = file.path("selector");
@@ -60,7 +59,7 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
             // a release under way pauses it itself
             file.remove("paused");
         }
-        ObjectNode patch = JSON.createObjectNode();
+        ObjectNode patch = Json.createObjectNode();
         ObjectNode spec = differing("", file, now, differences);
         if (spec.path("strategy").has("type")) {
             // The settings of the other strategy type have to go.
@@ -72,8 +71,8 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
         }
         ObjectNode labels = differing(
                 "label ",
-                JSON.valueToTree(texts(manifest.deployment().getMetadata().getLabels())),
-                JSON.valueToTree(texts(stable.getMetadata().getLabels())),
+                Json.valueToTree(texts(manifest.deployment().getMetadata().getLabels())),
+                Json.valueToTree(texts(stable.getMetadata().getLabels())),
                 differences);
         if (!spec.isEmpty()) {
             patch.set("spec", spec);
@@ -98,7 +97,7 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
 
     /** The fields of the file that differ in the cluster, as a merge patch. */
     private static ObjectNode differing(String path, JsonNode file, JsonNode now, List<String> differences) {
-        ObjectNode patch = JSON.createObjectNode();
+        ObjectNode patch = Json.createObjectNode();
         file.properties().forEach(field -> {
             JsonNode wanted = field.getValue();
             JsonNode there = now.path(field.getKey());

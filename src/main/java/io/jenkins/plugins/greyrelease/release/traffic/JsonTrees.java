@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.release.traffic;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.MapMaker;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,8 +13,6 @@ import java.util.stream.StreamSupport;
 
 /** Reads and changes custom resources as JSON trees. */
 final class JsonTrees {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /**
      * The trees of the objects that the caches hold, by identity: each decision reads them several times. Neither the
      * objects nor the trees are changed in place.
@@ -26,13 +24,13 @@ final class JsonTrees {
 
     /** The spec and status of an object. The caller must not change the tree. */
     static JsonNode of(GenericKubernetesResource object) {
-        return TREES.computeIfAbsent(object, first -> JSON.valueToTree(first.getAdditionalProperties()));
+        return TREES.computeIfAbsent(object, first -> Json.valueToTree(first.getAdditionalProperties()));
     }
 
     /** A copy of the object with another spec. */
     static GenericKubernetesResource withSpec(GenericKubernetesResource object, JsonNode spec) {
         Map<String, Object> properties = new LinkedHashMap<>(object.getAdditionalProperties());
-        properties.put("spec", JSON.convertValue(spec, Map.class));
+        properties.put("spec", Json.convertValue(spec, Map.class));
         return new GenericKubernetesResourceBuilder(object)
                 .withAdditionalProperties(properties)
                 .build();

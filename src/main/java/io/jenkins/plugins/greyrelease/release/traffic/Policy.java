@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.traffic;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -14,6 +13,7 @@ import io.jenkins.plugins.greyrelease.kube.PolicyKind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,6 @@ import java.util.stream.Stream;
  * @param kind the API version in which the cluster serves it
  */
 public record Policy(PolicyKind type, Kind<GenericKubernetesResource> kind, GenericKubernetesResource object) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String REFS = "targetRefs";
     private static final String SELECTORS = "targetSelectors";
     private static final List<String> SINGLE_REFS = List.of("targetRef", "targetReference");
@@ -156,7 +155,7 @@ public record Policy(PolicyKind type, Kind<GenericKubernetesResource> kind, Gene
         copy.setApiVersion(kind.apiVersion());
         copy.setKind(kind.kind());
         copy.setMetadata(metadata);
-        copy.setAdditionalProperty("spec", JSON.convertValue(retargeted(own, service), Map.class));
+        copy.setAdditionalProperty("spec", Json.convertValue(retargeted(own, service), Map.class));
         return new Policy(type, kind, copy);
     }
 

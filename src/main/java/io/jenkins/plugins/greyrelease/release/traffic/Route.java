@@ -1,12 +1,12 @@
 package io.jenkins.plugins.greyrelease.release.traffic;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,8 +23,6 @@ import java.util.TreeMap;
  * @param rules those for HTTP
  */
 record Route(GenericKubernetesResource object, ArrayNode rules) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /** The order in which gateways rank routes and policies that are otherwise equal. */
     static final Comparator<HasMetadata> OLDEST_FIRST = Comparator.comparing(
                     (HasMetadata each) -> Objects.toString(each.getMetadata().getCreationTimestamp(), ""))
@@ -33,7 +31,7 @@ record Route(GenericKubernetesResource object, ArrayNode rules) {
     /** Reads a route. */
     static Route of(GenericKubernetesResource object) {
         JsonNode rules = spec(object).path(form(object).rules());
-        return new Route(object, rules.isArray() ? (ArrayNode) rules.deepCopy() : JSON.createArrayNode());
+        return new Route(object, rules.isArray() ? (ArrayNode) rules.deepCopy() : Json.createArrayNode());
     }
 
     RouteForm form() {
@@ -63,7 +61,7 @@ record Route(GenericKubernetesResource object, ArrayNode rules) {
 
     /** The matches of a rule. A rule without any has one empty match, which all requests satisfy. */
     ArrayNode matches(JsonNode rule) {
-        ArrayNode matches = JSON.createArrayNode();
+        ArrayNode matches = Json.createArrayNode();
         rule.path(form().matches()).forEach(matches::add);
         return matches.isEmpty() ? matches.add(matches.objectNode()) : matches;
     }
@@ -167,6 +165,6 @@ record Route(GenericKubernetesResource object, ArrayNode rules) {
 
     private static ObjectNode spec(GenericKubernetesResource object) {
         JsonNode spec = JsonTrees.of(object).path("spec");
-        return spec instanceof ObjectNode fields ? fields : JSON.createObjectNode();
+        return spec instanceof ObjectNode fields ? fields : Json.createObjectNode();
     }
 }

@@ -2,13 +2,13 @@ package io.jenkins.plugins.greyrelease.release.version;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +31,6 @@ public record RolledBackVersion(String release, boolean asked, List<String> from
     /** Its key in the line. */
     public static final String KEY = "takenBack";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern BROUGHT = Pattern.compile("^its turn: \\d+ pods, image (?:[^ ,=]+=)?([^ ,]+), plan ");
 
     public RolledBackVersion {
@@ -54,7 +53,7 @@ public record RolledBackVersion(String release, boolean asked, List<String> from
         }
         PodTemplateSpec from = asked ? old.get() : fresh.get();
         PodTemplateSpec to = asked ? fresh.get() : old.get();
-        ObjectNode node = JSON.createObjectNode();
+        ObjectNode node = Json.createObjectNode();
         PodImages.of(from).forEach(node.putArray("images")::add);
         node.put("template", TemplateHash.of(from));
         PodImages.of(to).forEach(node.putArray("to")::add);
@@ -75,7 +74,7 @@ public record RolledBackVersion(String release, boolean asked, List<String> from
                 .filter(line -> line.contains("\"ENDED\"") || line.contains("\"CLUSTER_STARTED\""))
                 .forEach(text -> {
                     try {
-                        JsonNode line = JSON.readTree(text);
+                        JsonNode line = Json.readTree(text);
                         read(line, brought).ifPresent(found::add);
                     } catch (JsonProcessingException e) {
                         // somebody edited the record: as if it said nothing

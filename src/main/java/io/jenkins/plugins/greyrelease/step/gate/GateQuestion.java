@@ -2,8 +2,8 @@ package io.jenkins.plugins.greyrelease.step.gate;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -21,13 +21,12 @@ import java.util.concurrent.CompletableFuture;
  */
 record GateQuestion(String words, Map<String, String> result) {
     private static final String NOTE = "question";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The one that the step asked before a restart. */
     static Optional<GateQuestion> kept(StepEnvironment host) {
         return host.kept(NOTE).map(text -> {
             try {
-                Map<String, String> result = JSON.readValue(text, new TypeReference<>() {});
+                Map<String, String> result = Json.readValue(text, new TypeReference<>() {});
                 return new GateQuestion(result.remove(NOTE), result);
             } catch (JsonProcessingException e) {
                 throw new IllegalStateException("the question that the step has kept cannot be read", e);
@@ -41,7 +40,7 @@ record GateQuestion(String words, Map<String, String> result) {
         text.put(NOTE, words);
         String note;
         try {
-            note = JSON.writeValueAsString(text);
+            note = Json.writeValueAsString(text);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("the question cannot be written: " + words, e);
         }

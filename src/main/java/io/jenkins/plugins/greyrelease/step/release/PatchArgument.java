@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.manifest.ManifestException;
 import io.jenkins.plugins.greyrelease.manifest.TemplatePatch;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.capacity.AdvisedPatch;
@@ -92,7 +92,7 @@ public sealed interface PatchArgument {
             return String.valueOf(value);
         }
         try {
-            return new ObjectMapper().writeValueAsString(map);
+            return Json.writeValueAsString(map);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("plain values could not be written as JSON", e);
         }

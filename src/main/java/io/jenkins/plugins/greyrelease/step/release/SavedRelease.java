@@ -3,7 +3,6 @@ package io.jenkins.plugins.greyrelease.step.release;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.plan.Plan;
@@ -11,6 +10,7 @@ import io.jenkins.plugins.greyrelease.plan.PlanJson;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.RunningVersion;
 import io.jenkins.plugins.greyrelease.release.preflight.ReleaseForecast;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,7 +28,6 @@ import java.util.Map;
  */
 public record SavedRelease(String step, Map<String, Object> arguments, Plan plan, Map<String, RunningVersion> running) {
     private static final String KEY = PlanJson.RELEASE;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
      * What to keep of a forecast that has a plan.
@@ -58,16 +57,16 @@ public record SavedRelease(String step, Map<String, Object> arguments, Plan plan
     /** As JSON: a plan that {@code grey plan --read} shows, with the rest beside it. */
     public String write() {
         try {
-            ObjectNode node = (ObjectNode) JSON.readTree(PlanJson.write(plan));
+            ObjectNode node = (ObjectNode) Json.readTree(PlanJson.write(plan));
             ObjectNode release = node.putObject(KEY).put("step", step);
-            release.set("arguments", JSON.valueToTree(arguments));
+            release.set("arguments", Json.valueToTree(arguments));
             ObjectNode clusters = release.putObject("running");
             running.forEach((cluster, version) -> {
                 ObjectNode one = clusters.putObject(cluster).put("template", version.template());
                 version.images().forEach(one.putArray("images")::add);
                 version.routes().forEach(route -> one.withArray("routes").add(route));
             });
-            return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(node) + "\n";
+            return Json.writer().withDefaultPrettyPrinter().writeValueAsString(node) + "\n";
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a plan of plain values could not be written as JSON", e);
         }
@@ -82,7 +81,7 @@ public record SavedRelease(String step, Map<String, Object> arguments, Plan plan
     public static SavedRelease read(String file, String text) {
         Plan plan = PlanJson.read(file, text);
         try {
-            JsonNode release = JSON.readTree(text).path(KEY);
+            JsonNode release = Json.readTree(text).path(KEY);
             if (!release.isObject()) {
                 throw new BadArgumentsException(
                         "plan",
@@ -100,7 +99,7 @@ public record SavedRelease(String step, Map<String, Object> arguments, Plan plan
             });
             return new SavedRelease(
                     release.path("step").asText(),
-                    JSON.convertValue(release.path("arguments"), new TypeReference<Map<String, Object>>() {}),
+                    Json.convertValue(release.path("arguments"), new TypeReference<Map<String, Object>>() {}),
                     plan,
                     running);
         } catch (JsonProcessingException e) {

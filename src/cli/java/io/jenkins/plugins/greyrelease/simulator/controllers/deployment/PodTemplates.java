@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.simulator.controllers.deployment;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -11,6 +10,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,7 +25,6 @@ import java.util.TreeMap;
  * seen here is not the name a real cluster would give.
  */
 final class PodTemplates {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
     private record Known(Long generation, PodTemplateSpec template, String text) {}
@@ -98,12 +97,12 @@ final class PodTemplates {
     }
 
     static String canonical(PodTemplateSpec template) {
-        JsonNode tree = JSON.valueToTree(template);
+        JsonNode tree = Json.valueToTree(template);
         if (tree.path("metadata").path("labels") instanceof ObjectNode labels) {
             labels.remove(ReplicaSets.HASH);
         }
         try {
-            return JSON.writeValueAsString(stripped(tree));
+            return Json.writeValueAsString(stripped(tree));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("pod template cannot be written as JSON", e);
         }
@@ -118,12 +117,12 @@ final class PodTemplates {
                     fields.put(each.getKey(), value);
                 }
             }
-            ObjectNode result = JSON.createObjectNode();
+            ObjectNode result = Json.createObjectNode();
             fields.forEach(result::set);
             return result;
         }
         if (node instanceof ArrayNode array) {
-            ArrayNode result = JSON.createArrayNode();
+            ArrayNode result = Json.createArrayNode();
             array.forEach(each -> result.add(stripped(each)));
             return result;
         }

@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.simulator.controllers.hpa;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
@@ -10,6 +9,7 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBui
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpecBuilder;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.controllers.OwnerReferences;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +22,6 @@ import java.util.List;
  * names it so.
  */
 final class KedaHpa {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private KedaHpa() {}
 
     static String name(GenericKubernetesResource scaledObject) {
@@ -55,7 +53,7 @@ final class KedaHpa {
                 .withNewScaleTargetRef("apps/v1", "Deployment", target(scaledObject))
                 .withMetrics(metrics(spec.path("triggers")))
                 .withBehavior(
-                        behavior.isObject() ? JSON.convertValue(behavior, HorizontalPodAutoscalerBehavior.class) : null)
+                        behavior.isObject() ? Json.convertValue(behavior, HorizontalPodAutoscalerBehavior.class) : null)
                 .endSpec()
                 .build();
     }
@@ -106,6 +104,6 @@ final class KedaHpa {
     }
 
     private static JsonNode spec(GenericKubernetesResource scaledObject) {
-        return JSON.valueToTree(scaledObject.getAdditionalProperties()).path("spec");
+        return Json.valueToTree(scaledObject.getAdditionalProperties()).path("spec");
     }
 }

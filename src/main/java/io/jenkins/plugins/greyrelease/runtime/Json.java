@@ -1,0 +1,74 @@
+package io.jenkins.plugins.greyrelease.runtime;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+
+/**
+ * The methods of one shared {@link ObjectMapper} with Jackson's default settings. The mapper is private, because
+ * changing a setting would change hashes and stored records. For other settings, derive from {@link #reader} or
+ * {@link #writer}, which are immutable.
+ */
+public final class Json {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    private Json() {}
+
+    public static ObjectNode createObjectNode() {
+        return MAPPER.createObjectNode();
+    }
+
+    public static ArrayNode createArrayNode() {
+        return MAPPER.createArrayNode();
+    }
+
+    public static JsonNode readTree(String json) throws JsonProcessingException {
+        return MAPPER.readTree(json);
+    }
+
+    public static JsonNode readTree(byte[] json) throws IOException {
+        return MAPPER.readTree(json);
+    }
+
+    public static <T> T readValue(String json, TypeReference<T> type) throws JsonProcessingException {
+        return MAPPER.readValue(json, type);
+    }
+
+    public static <T extends JsonNode> T valueToTree(Object value) {
+        return MAPPER.valueToTree(value);
+    }
+
+    public static <T> T treeToValue(JsonNode tree, Class<T> type) throws JsonProcessingException {
+        return MAPPER.treeToValue(tree, type);
+    }
+
+    public static <T> T convertValue(Object value, Class<T> type) {
+        return MAPPER.convertValue(value, type);
+    }
+
+    public static <T> T convertValue(Object value, TypeReference<T> type) {
+        return MAPPER.convertValue(value, type);
+    }
+
+    public static String writeValueAsString(Object value) throws JsonProcessingException {
+        return MAPPER.writeValueAsString(value);
+    }
+
+    public static byte[] writeValueAsBytes(Object value) throws JsonProcessingException {
+        return MAPPER.writeValueAsBytes(value);
+    }
+
+    public static ObjectReader reader() {
+        return MAPPER.reader();
+    }
+
+    public static ObjectWriter writer() {
+        return MAPPER.writer();
+    }
+}
