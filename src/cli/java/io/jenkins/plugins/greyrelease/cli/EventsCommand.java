@@ -8,7 +8,7 @@ import io.jenkins.plugins.greyrelease.events.EventDestination;
 import io.jenkins.plugins.greyrelease.events.EventsService;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
-import io.jenkins.plugins.greyrelease.step.NamePatterns;
+import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;

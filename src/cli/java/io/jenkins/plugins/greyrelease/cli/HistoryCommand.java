@@ -15,7 +15,6 @@ import io.jenkins.plugins.greyrelease.release.overview.PastRelease;
 import io.jenkins.plugins.greyrelease.release.overview.PastRelease.Deed;
 import io.jenkins.plugins.greyrelease.release.overview.ReleaseHistory;
 import io.jenkins.plugins.greyrelease.release.overview.ReleaseHistory.AppDeed;
-import io.jenkins.plugins.greyrelease.release.state.Amounts;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseBeginning;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
@@ -195,7 +194,7 @@ final class HistoryCommand implements Callable<Integer> {
         boolean back = end.outcome().equals("released")
                 && release.what().filter(each -> each.back()).isPresent();
         return (back ? "a rollback, done" : end.outcome().replace('-', ' ')) + where + " after "
-                + Amounts.rough(Duration.between(release.begun(), end.at()))
+                + Durations.rough(Duration.between(release.begun(), end.at()))
                 + (end.reason().isEmpty() ? "" : ": " + end.reason());
     }
 }

@@ -1,11 +1,11 @@
 package io.jenkins.plugins.greyrelease.cli;
 
-import io.jenkins.plugins.greyrelease.picture.DurationText;
 import io.jenkins.plugins.greyrelease.rehearsal.RehearsalResult;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.ClusterOutcome;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.Finding;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.Findings;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.Trace;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 
@@ -36,7 +36,7 @@ final class RehearsalSummary {
         out.println(trace.verdict().title() + ". " + trace.sentence());
         out.printf(
                 "%s of virtual time, %d events with all invariants checked, seed %d. Report: %s%n",
-                DurationText.words(trace.length()),
+                Durations.words(trace.length()),
                 trace.simulation().events(),
                 trace.simulation().seed(),
                 report);

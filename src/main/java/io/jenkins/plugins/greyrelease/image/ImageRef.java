@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.image;
 
+import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -16,22 +17,19 @@ public record ImageRef(String registry, String repository, Optional<String> tag,
     private static final String USUAL_REGISTRY = "docker.io";
     private static final Pattern HOST =
             Pattern.compile("(?:[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?|\\[[0-9a-fA-F:]+])(?::\\d{1,5})?");
-    private static final Pattern REPOSITORY =
-            Pattern.compile("[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*(?:/[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*)*");
-    private static final Pattern TAG = Pattern.compile("\\w[\\w.-]{0,127}");
     private static final int LONGEST = 255;
 
     public ImageRef {
         String whole = registry + "/" + repository;
         check(HOST.matcher(registry).matches(), whole, "'" + registry + "' is no host");
         check(
-                REPOSITORY.matcher(repository).matches() && repository.length() <= LONGEST,
+                NamePatterns.REPOSITORY.matcher(repository).matches() && repository.length() <= LONGEST,
                 whole,
                 "'" + repository
                         + "' is no repository: lower-case letters, digits and '.', '_', '-' between them, parts"
                         + " with '/', at most " + LONGEST);
         check(
-                tag.isEmpty() || TAG.matcher(tag.get()).matches(),
+                tag.isEmpty() || NamePatterns.TAG.matcher(tag.get()).matches(),
                 whole,
                 "'" + tag.orElse("") + "' is no tag: letters, digits, '_', '.', '-', at most 128, none of the last two"
                         + " at the beginning");

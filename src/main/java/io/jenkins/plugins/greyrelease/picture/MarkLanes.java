@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.picture;
 import static j2html.TagCreator.span;
 import static j2html.TagCreator.tag;
 
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import j2html.tags.ContainerTag;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
@@ -114,7 +115,7 @@ public final class MarkLanes {
                         .findFirst())
                 .orElse(group.get(0));
         String words = group.stream()
-                .map(mark -> DurationText.clock(mark.at()) + " " + mark.kind().title() + ": " + mark.text())
+                .map(mark -> Durations.clock(mark.at()) + " " + mark.kind().title() + ": " + mark.text())
                 .collect(Collectors.joining("\n"));
         String text = sign(shown) + (group.size() > 1 ? "+" : "");
         int width = WIDTH + LETTER * (text.codePointCount(0, text.length()) - 1);

@@ -9,6 +9,7 @@ import static j2html.TagCreator.td;
 import static j2html.TagCreator.th;
 import static j2html.TagCreator.tr;
 
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import j2html.tags.ContainerTag;
 import java.util.List;
 import java.util.stream.Stream;
@@ -43,7 +44,7 @@ final class SampleTable {
 
     private static ContainerTag<?> row(PodSample sample, boolean routed) {
         return tr().attr("data-at", Long.toString(sample.at().toMillis()))
-                .with(th(DurationText.clock(sample.at())).attr("scope", "row"))
+                .with(th(Durations.clock(sample.at())).attr("scope", "row"))
                 .with(each(
                         List.of(
                                 sample.newReady(),

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.picture;
 
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -99,7 +100,7 @@ public final class TimeAxis {
                 .map(segment -> new Break(
                         segment.shownFrom * 100 / shownMillis,
                         segment.width * 100 / shownMillis,
-                        DurationText.words(Duration.ofMillis(segment.to - segment.from))))
+                        Durations.words(Duration.ofMillis(segment.to - segment.from))))
                 .toList();
     }
 
@@ -115,7 +116,7 @@ public final class TimeAxis {
             for (long at = (segment.from + step - 1) / step * step; at <= segment.to; at += step) {
                 double percent = percent(Duration.ofMillis(at));
                 if (percent - last >= MIN_TICK_DISTANCE && percent <= 97) {
-                    ticks.add(new Tick(percent, DurationText.clock(Duration.ofMillis(at))));
+                    ticks.add(new Tick(percent, Durations.clock(Duration.ofMillis(at))));
                     last = percent;
                 }
             }

@@ -2,6 +2,8 @@ package io.jenkins.plugins.greyrelease.runtime;
 
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -74,6 +76,56 @@ public final class Durations {
     private static void append(StringBuilder text, long amount, String unit) {
         if (amount > 0) {
             text.append(amount).append(unit);
+        }
+    }
+
+    /** {@code 10m}, {@code 90s}, {@code 1h30m}: the Jenkinsfile's own notation. */
+    public static String brief(Duration duration) {
+        long seconds = Math.max(0, duration.toSeconds());
+        if (seconds < 60 || seconds < 600 && seconds % 60 != 0) {
+            return seconds + "s";
+        }
+        long minutes = seconds / 60;
+        return minutes < 60 ? minutes + "m" : minutes / 60 + "h" + (minutes % 60 == 0 ? "" : minutes % 60 + "m");
+    }
+
+    /** How long ago something was, as people say it: {@code 90s}, {@code 4m}, {@code 3h20m}, {@code 5d}. */
+    public static String rough(Duration duration) {
+        long minutes = duration.toMinutes();
+        if (minutes < 2) {
+            return Math.max(0, duration.toSeconds()) + "s";
+        }
+        return minutes < 60 * 48 ? brief(Duration.ofMinutes(minutes)) : duration.toDays() + "d";
+    }
+
+    /** {@code 1:02:03} for an hour, two minutes and three seconds; {@code 2:03} below an hour; fractions are cut. */
+    public static String clock(Duration time) {
+        long hours = time.toHours();
+        String minutes = hours > 0 ? hours + ":" + twoDigits(time.toMinutesPart()) : Long.toString(time.toMinutes());
+        return minutes + ":" + twoDigits(time.toSecondsPart());
+    }
+
+    private static String twoDigits(int number) {
+        return number >= 0 && number < 10 ? "0" + number : Integer.toString(number);
+    }
+
+    /** {@code 3 min 10 s}; at most two units, rounded down; below ten seconds with one decimal, {@code 2.5 s}. */
+    public static String words(Duration time) {
+        if (time.compareTo(Duration.ofSeconds(10)) < 0) {
+            long tenths = time.toMillis() / 100;
+            return tenths % 10 == 0 ? tenths / 10 + " s" : tenths / 10 + "." + tenths % 10 + " s";
+        }
+        List<String> parts = new ArrayList<>();
+        add(parts, time.toDaysPart(), "d");
+        add(parts, time.toHoursPart(), "h");
+        add(parts, time.toMinutesPart(), "min");
+        add(parts, time.toSecondsPart(), "s");
+        return String.join(" ", parts.subList(0, Math.min(2, parts.size())));
+    }
+
+    private static void add(List<String> parts, long count, String unit) {
+        if (count > 0) {
+            parts.add(count + " " + unit);
         }
     }
 }

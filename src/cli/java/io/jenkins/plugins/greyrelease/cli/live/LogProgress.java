@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.cli.live;
 
-import io.jenkins.plugins.greyrelease.picture.DurationText;
 import io.jenkins.plugins.greyrelease.picture.Mark;
 import io.jenkins.plugins.greyrelease.rehearsal.RehearsalProgress;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.io.PrintWriter;
 import java.time.Duration;
 
@@ -30,6 +30,6 @@ public final class LogProgress implements RehearsalProgress {
     }
 
     static String stamp(Duration at) {
-        return String.format("%8s  ", DurationText.clock(at));
+        return String.format("%8s  ", Durations.clock(at));
     }
 }

@@ -13,9 +13,9 @@ import io.jenkins.plugins.greyrelease.release.overview.FailingPod;
 import io.jenkins.plugins.greyrelease.release.overview.LeftOut;
 import io.jenkins.plugins.greyrelease.release.overview.ReleaseOverview;
 import io.jenkins.plugins.greyrelease.release.overview.Waiting;
-import io.jenkins.plugins.greyrelease.release.state.Amounts;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -263,7 +263,7 @@ public final class StatusText {
     }
 
     private String passed(Optional<Instant> since, String before) {
-        return since.map(at -> before + (timed ? Amounts.rough(Duration.between(at, now)) : ""))
+        return since.map(at -> before + (timed ? Durations.rough(Duration.between(at, now)) : ""))
                 .orElse("");
     }
 }

@@ -28,7 +28,6 @@ import static j2html.TagCreator.text;
 import static j2html.TagCreator.title;
 
 import io.jenkins.plugins.greyrelease.picture.Assets;
-import io.jenkins.plugins.greyrelease.picture.DurationText;
 import io.jenkins.plugins.greyrelease.picture.Mark;
 import io.jenkins.plugins.greyrelease.picture.PodSample;
 import io.jenkins.plugins.greyrelease.picture.Svg;
@@ -38,6 +37,7 @@ import io.jenkins.plugins.greyrelease.rehearsal.trace.Findings;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.StepSpan;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.Trace;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.TraceVerdict;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import j2html.Config;
 import j2html.TagCreator;
 import j2html.rendering.FlatHtml;
@@ -145,7 +145,7 @@ public final class Report {
             facts.put("Pipeline", trace.result());
         }
         facts.put("Clusters", Integer.toString(trace.clusters().size()));
-        String took = DurationText.words(trace.length());
+        String took = Durations.words(trace.length());
         if (trace.rehearsed()) {
             facts.put("Virtual time", took);
             facts.put("Invariants checked at", trace.simulation().events() + " events");

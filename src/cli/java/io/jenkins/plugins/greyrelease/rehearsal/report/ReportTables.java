@@ -12,13 +12,13 @@ import static j2html.TagCreator.tr;
 import static j2html.TagCreator.ul;
 
 import io.jenkins.plugins.greyrelease.picture.DataTable;
-import io.jenkins.plugins.greyrelease.picture.DurationText;
 import io.jenkins.plugins.greyrelease.picture.Mark;
 import io.jenkins.plugins.greyrelease.picture.MarkLanes;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.AssumedAnswer;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.ClusterOutcome;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.Finding;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.StepSpan;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import j2html.tags.ContainerTag;
 import j2html.tags.DomContent;
 import java.util.List;
@@ -64,12 +64,12 @@ final class ReportTables {
                                         .attr("data-label", "from"),
                                 td(code().with(ShortPaths.breakable(outcome.to())))
                                         .attr("data-label", "to"),
-                                td(DurationText.words(outcome.took()))
+                                td(Durations.words(outcome.took()))
                                         .withClass("number")
                                         .attr("data-label", "took"),
                                 outcome.rolledBackIn() == null
                                         ? td("–").withClass("number none")
-                                        : td(DurationText.words(outcome.rolledBackIn()))
+                                        : td(Durations.words(outcome.rolledBackIn()))
                                                 .withClass("number")
                                                 .attr("data-label", "back in"),
                                 td(outcome.remark()).attr("data-label", "")),
@@ -92,7 +92,7 @@ final class ReportTables {
                                 td(mark.cluster() == null ? "all" : mark.cluster()),
                                 td(mark.kind().title()).withClass("nowrap"),
                                 td(mark.text())),
-                        mark -> DurationText.clock(mark.at())));
+                        mark -> Durations.clock(mark.at())));
     }
 
     static ContainerTag<?> assumptions(List<AssumedAnswer> assumptions) {
@@ -111,7 +111,7 @@ final class ReportTables {
                                 td(ShortPaths.withoutFolder(a.position())),
                                 td(a.answer() + (a.decisive() ? "; decided where the pipeline went" : "")),
                                 td().with(ShortPaths.breakable(a.source()))),
-                        a -> DurationText.clock(a.at())));
+                        a -> Durations.clock(a.at())));
     }
 
     static <T> ContainerTag<?> table(

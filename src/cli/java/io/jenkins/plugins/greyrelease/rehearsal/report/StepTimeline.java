@@ -9,11 +9,11 @@ import static j2html.TagCreator.th;
 import static j2html.TagCreator.tr;
 
 import io.jenkins.plugins.greyrelease.picture.DataTable;
-import io.jenkins.plugins.greyrelease.picture.DurationText;
 import io.jenkins.plugins.greyrelease.picture.Svg;
 import io.jenkins.plugins.greyrelease.picture.TimeAxis;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.StepSpan;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.Trace;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import j2html.tags.ContainerTag;
 import java.time.Duration;
 import java.util.HashMap;
@@ -66,8 +66,8 @@ final class StepTimeline {
                                                         .withClass("muted position"))),
                         td(ReportTables.statusSign(step.status()) + " " + status)
                                 .withClass("status"),
-                        td(DurationText.clock(step.start())).withClass("number"),
-                        td(step.end() == null ? "still running" : DurationText.words(step.took()))
+                        td(Durations.clock(step.start())).withClass("number"),
+                        td(step.end() == null ? "still running" : Durations.words(step.took()))
                                 .withClass("number"),
                         td().withClass("bar-cell").with(bar(step)));
     }

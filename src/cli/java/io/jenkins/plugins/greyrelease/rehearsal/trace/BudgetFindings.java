@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.rehearsal.trace;
 
-import io.jenkins.plugins.greyrelease.picture.DurationText;
 import io.jenkins.plugins.greyrelease.picture.PodSample;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.Finding.Weight;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -87,7 +87,7 @@ final class BudgetFindings {
         boolean isShort =
                 budgets.stream().allMatch(budget -> budget.longest().lasted().compareTo(SHORT) < 0);
         String where = Enumerations.words(budgets.stream()
-                .map(budget -> budget.cluster() + " for " + DurationText.words(budget.blocked()) + longest(budget))
+                .map(budget -> budget.cluster() + " for " + Durations.words(budget.blocked()) + longest(budget))
                 .toList());
         return new Finding(
                 isShort ? Weight.INFO : Weight.WARNING,
@@ -99,9 +99,9 @@ final class BudgetFindings {
     private static String longest(BudgetSpan budget) {
         BudgetSpan.Block longest = budget.longest();
         return budget.blocks().size() == 1
-                ? " from " + DurationText.clock(longest.from())
-                : " in all (the longest " + DurationText.words(longest.lasted()) + ", from "
-                        + DurationText.clock(longest.from()) + ")";
+                ? " from " + Durations.clock(longest.from())
+                : " in all (the longest " + Durations.words(longest.lasted()) + ", from "
+                        + Durations.clock(longest.from()) + ")";
     }
 
     private static String named(BudgetSpan budget) {

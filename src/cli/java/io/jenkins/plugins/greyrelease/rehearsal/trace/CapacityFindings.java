@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.rehearsal.trace;
 
-import io.jenkins.plugins.greyrelease.picture.DurationText;
 import io.jenkins.plugins.greyrelease.picture.PodSample;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.Finding.Weight;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -128,8 +128,8 @@ final class CapacityFindings {
         }
 
         private String words() {
-            return at.ready() + " of " + at.desired() + " at " + DurationText.clock(at.at()) + " (for "
-                    + DurationText.words(below) + " in all)";
+            return at.ready() + " of " + at.desired() + " at " + Durations.clock(at.at()) + " (for "
+                    + Durations.words(below) + " in all)";
         }
     }
 }

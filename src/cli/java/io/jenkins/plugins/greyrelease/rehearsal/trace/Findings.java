@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.rehearsal.trace;
 
-import io.jenkins.plugins.greyrelease.picture.DurationText;
 import io.jenkins.plugins.greyrelease.picture.Mark;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.Finding.Weight;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,7 +45,7 @@ public final class Findings {
         all.add(new Finding(
                 Weight.PROBLEM,
                 "Grey Release broke one of its own rules (" + trace.violations().size() + " times, first at "
-                        + DurationText.clock(first.at()) + where + "): " + first.invariant() + ": " + first.text()
+                        + Durations.clock(first.at()) + where + "): " + first.invariant() + ": " + first.text()
                         + ". This is a fault of Grey Release: please report it with this command: "
                         + trace.simulation().replay()));
     }
@@ -96,7 +96,7 @@ public final class Findings {
             return;
         }
         String each = back.stream()
-                .map(outcome -> DurationText.words(outcome.rolledBackIn()) + " in " + outcome.cluster())
+                .map(outcome -> Durations.words(outcome.rolledBackIn()) + " in " + outcome.cluster())
                 .collect(Collectors.joining(", "));
         all.add(new Finding(
                 Weight.INFO, "The rollback to the old version took " + each + ", from its start to the end."));
@@ -154,12 +154,12 @@ public final class Findings {
             if (since != null) {
                 all.add(new Finding(
                         Weight.PROBLEM,
-                        "The autoscaler in " + cluster + " is still frozen, since " + DurationText.clock(since) + "."));
+                        "The autoscaler in " + cluster + " is still frozen, since " + Durations.clock(since) + "."));
             }
             if (!total.isZero()) {
                 all.add(new Finding(
                         Weight.INFO,
-                        "The autoscaler in " + cluster + " was frozen for " + DurationText.words(total)
+                        "The autoscaler in " + cluster + " was frozen for " + Durations.words(total)
                                 + "; load was not followed meanwhile."));
             }
         }
@@ -173,9 +173,9 @@ public final class Findings {
                 .max(Comparator.comparing(StepSpan::took))
                 .ifPresent(step -> all.add(new Finding(
                         Weight.INFO,
-                        "The longest wait was " + DurationText.words(step.took()) + " in " + step.name()
+                        "The longest wait was " + Durations.words(step.took()) + " in " + step.name()
                                 + (step.label().isEmpty() ? "" : " (" + step.label() + ")") + ", from "
-                                + DurationText.clock(step.start()) + ".")));
+                                + Durations.clock(step.start()) + ".")));
     }
 
     static String percent(double share) {

@@ -11,9 +11,9 @@ import static j2html.TagCreator.td;
 import static j2html.TagCreator.time;
 import static j2html.TagCreator.tr;
 
-import io.jenkins.plugins.greyrelease.picture.DurationText;
 import io.jenkins.plugins.greyrelease.picture.Mark;
 import io.jenkins.plugins.greyrelease.picture.MarkLanes;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import j2html.TagCreator;
 import j2html.tags.ContainerTag;
 import j2html.tags.DomContent;
@@ -78,7 +78,7 @@ final class EventMarkup {
         return tr().with(
                         td(time(CLOCK.withZone(zone).format(at)).attr("datetime", at.toString()))
                                 .attr("role", "rowheader"),
-                        td(DurationText.clock(mark.at())),
+                        td(Durations.clock(mark.at())),
                         mark.cluster() == null ? td("all") : td(mark.cluster()).attr("translate", "no"),
                         td(MarkLanes.badge(mark)).withText(" " + mark.kind().title() + ": " + mark.text()));
     }

@@ -13,7 +13,7 @@ import static j2html.TagCreator.input;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.span;
 
-import io.jenkins.plugins.greyrelease.picture.DurationText;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import j2html.TagCreator;
 import j2html.tags.ContainerTag;
 import j2html.tags.DomContent;
@@ -115,7 +115,7 @@ final class ReleaseMarkup {
                                 !view.live() && !view.recording().length().isZero(),
                                 fact(
                                         "Took",
-                                        span(DurationText.words(view.recording().length())))));
+                                        span(Durations.words(view.recording().length())))));
     }
 
     private DomContent run() {

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.kube.fleet;
 
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.BuildsSpec;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
+import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import io.jenkins.plugins.greyrelease.runtime.ProcessNames;
 import io.jenkins.plugins.greyrelease.yaml.YamlFields;
 import java.time.Duration;
@@ -28,7 +29,7 @@ final class BuildsReader {
             fields.bad("cluster", "no cluster is named '" + cluster + "'" + ProcessNames.hint(cluster, clusters));
         }
         String namespace = fields.required("namespace");
-        if (!namespace.isEmpty() && !FleetReader.NAMESPACE.matcher(namespace).matches()) {
+        if (!namespace.isEmpty() && !NamePatterns.LABEL.matcher(namespace).matches()) {
             fields.bad("namespace", "'" + namespace + "' is no namespace");
         }
         String image = fields.required("image");

@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.NotifySpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.RegistrySpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.ServiceSpec;
 import io.jenkins.plugins.greyrelease.plan.Problems;
+import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import io.jenkins.plugins.greyrelease.yaml.YamlFields;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,9 +26,6 @@ import java.util.regex.Pattern;
  */
 public final class FleetReader {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
-
-    /** Name of a namespace: RFC 1123 label. */
-    static final Pattern NAMESPACE = Pattern.compile("[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?");
 
     private final Problems problems = new Problems();
     private final String credentials;
@@ -170,7 +168,7 @@ public final class FleetReader {
     private static List<String> namespaces(YamlFields fields) {
         List<String> namespaces = fields.texts("namespaces");
         for (String namespace : namespaces) {
-            if (!NAMESPACE.matcher(namespace).matches()) {
+            if (!NamePatterns.LABEL.matcher(namespace).matches()) {
                 fields.bad(
                         "namespaces",
                         "'" + namespace + "' is no namespace; allowed are lower-case letters, digits and '-', at most"

@@ -7,9 +7,9 @@ import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodTrouble;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.snapshot.VersionPods;
-import io.jenkins.plugins.greyrelease.release.state.Amounts;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +82,8 @@ final class CanaryHealth {
                 .or(() -> reason(view.old()).map(r -> "stable: " + r))
                 .orElse("no reason is given by pods or ReplicaSets");
         return failed(
-                view, what + " made no progress for " + Amounts.of(view.terms().progressDeadline()) + ": " + reason);
+                view,
+                what + " made no progress for " + Durations.brief(view.terms().progressDeadline()) + ": " + reason);
     }
 
     private static Optional<RolloutAction> failed(RolloutView view, String why) {

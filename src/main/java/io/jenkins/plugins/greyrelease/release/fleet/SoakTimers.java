@@ -3,8 +3,8 @@ package io.jenkins.plugins.greyrelease.release.fleet;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.decide.FleetActions.Action;
-import io.jenkins.plugins.greyrelease.release.state.Amounts;
 import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,8 +55,9 @@ final class SoakTimers {
         tracker.state(tracker.state().with(cluster, progress.withSoakEnd(end)));
         timers.put(cluster, new Running(soak.batch(), scheduler.after(left, () -> parts.serial()
                 .execute(() -> end(soak)))));
-        String rest = progress.soakEnd().isPresent() ? "the remaining " + Amounts.of(left) + " of " : "";
-        parts.publisher().say(Kind.SOAKING, cluster, 0, "watches it at full size for " + rest + Amounts.of(length));
+        String rest = progress.soakEnd().isPresent() ? "the remaining " + Durations.brief(left) + " of " : "";
+        parts.publisher()
+                .say(Kind.SOAKING, cluster, 0, "watches it at full size for " + rest + Durations.brief(length));
         return true;
     }
 

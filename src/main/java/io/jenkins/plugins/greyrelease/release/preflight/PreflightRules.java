@@ -10,10 +10,10 @@ import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.preflight.PreflightResult.Limits;
 import io.jenkins.plugins.greyrelease.release.snapshot.PreflightObjects;
-import io.jenkins.plugins.greyrelease.release.state.Amounts;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.SurgeLimits;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +88,7 @@ final class PreflightRules {
         long deadline = given == null ? USUAL_DEADLINE : given;
         long seconds = minReady.toSeconds();
         boolean late = minReady.compareTo(spec.timing().progressDeadline()) >= 0;
-        String longer = "progressDeadline: '" + Amounts.of(minReady.plusSeconds(USUAL_DEADLINE)) + "'";
+        String longer = "progressDeadline: '" + Durations.brief(minReady.plusSeconds(USUAL_DEADLINE)) + "'";
         if (seconds >= deadline) {
             problems.add("minReadySeconds is " + seconds + " s, and Kubernetes demands less than the"
                     + " Deployment's spec.progressDeadlineSeconds of " + deadline + " s; release with a smaller"

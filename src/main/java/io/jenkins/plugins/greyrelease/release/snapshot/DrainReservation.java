@@ -5,10 +5,10 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.jenkins.plugins.greyrelease.release.action.DeploymentEdit;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
-import io.jenkins.plugins.greyrelease.release.state.Amounts;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -78,7 +78,7 @@ public record DrainReservation(int pods, String by) {
                 .without(ReleaseLabels.DRAINED)
                 .without(ReleaseLabels.DRAINED_BY)
                 .write("take off what maintenance " + on(claimed).orElseThrow().by() + " had claimed of "
-                        + view.terms().app() + ": it has not moved for " + Amounts.of(STALE)));
+                        + view.terms().app() + ": it has not moved for " + Durations.brief(STALE)));
     }
 
     /** What a wait says about a reservation; empty if there is none. */

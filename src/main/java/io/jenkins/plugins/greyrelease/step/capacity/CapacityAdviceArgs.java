@@ -2,10 +2,10 @@ package io.jenkins.plugins.greyrelease.step.capacity;
 
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.CheckParameters;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
-import io.jenkins.plugins.greyrelease.step.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.ProposedRelease;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.step.image;
 import io.jenkins.plugins.greyrelease.image.build.ImageLabels;
 import io.jenkins.plugins.greyrelease.image.build.SourceOrigin;
 import io.jenkins.plugins.greyrelease.image.layer.ImageNamePatterns;
+import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -14,9 +15,6 @@ import java.util.regex.Pattern;
 
 /** Reads the arguments that all steps that build images have. */
 final class ImageArgumentReader {
-    private static final Pattern TAG = Pattern.compile("\\w[\\w.-]{0,127}");
-    private static final Pattern REPOSITORY =
-            Pattern.compile("[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*(?:/[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*)*");
     private static final Pattern REGISTRY =
             Pattern.compile("[A-Za-z0-9](?:[A-Za-z0-9._:-]{0,253})(?:/[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*)*");
 
@@ -31,7 +29,7 @@ final class ImageArgumentReader {
         return reader.text(
                 "tag",
                 "",
-                TAG,
+                NamePatterns.TAG,
                 "must be a tag: letters, digits, '_', '.' and '-', at most 128, not beginning with '.' or '-'");
     }
 
@@ -40,7 +38,7 @@ final class ImageArgumentReader {
         return reader.text(
                 name,
                 "",
-                REPOSITORY,
+                NamePatterns.REPOSITORY,
                 "must be lower-case letters and digits, with '.', '_', '-' between them and '/' between parts");
     }
 

@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
 import io.jenkins.plugins.greyrelease.release.Configuration.Place;
+import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
-import io.jenkins.plugins.greyrelease.step.NamePatterns;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

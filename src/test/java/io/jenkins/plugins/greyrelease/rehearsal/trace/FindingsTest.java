@@ -5,9 +5,9 @@ import static io.jenkins.plugins.greyrelease.rehearsal.trace.SampleTraces.record
 import static io.jenkins.plugins.greyrelease.rehearsal.trace.SampleTraces.s;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jenkins.plugins.greyrelease.picture.DurationText;
 import io.jenkins.plugins.greyrelease.picture.Mark;
 import io.jenkins.plugins.greyrelease.picture.PodSample;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -260,10 +260,10 @@ class FindingsTest {
 
     @Test
     void durationsAreWrittenForPeople() {
-        assertThat(DurationText.words(Duration.ofMillis(2_540))).isEqualTo("2.5 s");
-        assertThat(DurationText.words(s(190))).isEqualTo("3 min 10 s");
-        assertThat(DurationText.words(s(90_061))).isEqualTo("1 d 1 h");
-        assertThat(DurationText.words(Duration.ZERO)).isEqualTo("0 s");
-        assertThat(DurationText.clock(s(3723))).isEqualTo("1:02:03");
+        assertThat(Durations.words(Duration.ofMillis(2_540))).isEqualTo("2.5 s");
+        assertThat(Durations.words(s(190))).isEqualTo("3 min 10 s");
+        assertThat(Durations.words(s(90_061))).isEqualTo("1 d 1 h");
+        assertThat(Durations.words(Duration.ZERO)).isEqualTo("0 s");
+        assertThat(Durations.clock(s(3723))).isEqualTo("1:02:03");
     }
 }

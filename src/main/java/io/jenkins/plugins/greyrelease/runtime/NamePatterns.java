@@ -1,4 +1,4 @@
-package io.jenkins.plugins.greyrelease.step;
+package io.jenkins.plugins.greyrelease.runtime;
 
 import java.util.regex.Pattern;
 
@@ -22,11 +22,17 @@ public final class NamePatterns {
 
     public static final String APP_ALLOWED = "must be a Deployment, such as 'cart' or 'shop/cart'";
 
+    /** The path of an image in its registry: {@code shop/cart}. */
+    public static final Pattern REPOSITORY =
+            Pattern.compile("[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*(?:/[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*)*");
+
+    public static final Pattern TAG = Pattern.compile("\\w[\\w.-]{0,127}");
+
     /** An image reference: host and port, path, tag, digest; as the distribution project's reference grammar. */
     public static final Pattern IMAGE = Pattern.compile("(?=.{1,600}$)"
             + "(?:[A-Za-z0-9](?:[-A-Za-z0-9.]*[A-Za-z0-9])?(?::\\d{1,5})?/)?"
-            + "[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*(?:/[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*)*"
-            + "(?::\\w[\\w.-]{0,127})?(?:@sha256:[0-9a-f]{64})?");
+            + REPOSITORY
+            + "(?::" + TAG + ")?(?:@sha256:[0-9a-f]{64})?");
 
     public static final String IMAGE_ALLOWED =
             "must be an image, such as registry.example/shop/cart:1.4.0 or one with @sha256:<64 hex digits>";
