@@ -511,6 +511,20 @@
         <version>3.1.0</version>
         <executions>
           <execution>
+            <id>help-files</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <java classname="io.jenkins.plugins.greyrelease.jenkins.step.HelpFiles" classpathref="maven.compile.classpath" fork="true" failonerror="true">
+                  <arg value="${project.build.outputDirectory}"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Both source roots are compiled together. The plugin gets the files that have no source in src/cli -->
             <id>plugin-classes</id>
             <phase>prepare-package</phase>

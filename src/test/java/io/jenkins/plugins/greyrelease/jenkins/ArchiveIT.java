@@ -3,6 +3,8 @@ package io.jenkins.plugins.greyrelease.jenkins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.MainClasses;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
+import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -102,6 +104,16 @@ class ArchiveIT {
                         "images/symbols/grey-release.svg",
                         "index.jelly");
         assertThat(ENTRIES).contains("WEB-INF/licenses.xml");
+    }
+
+    @Test
+    void itHasTheHelpOfEveryStepAndParameter() {
+        for (StepSpec spec : StepCatalog.all()) {
+            String directory = "(?i).*/jenkins/step/" + spec.name() + "Step/";
+            assertThat(INSIDE.get(OWN).stream().filter(entry -> entry.matches(directory + "help.*")))
+                    .as(spec.name())
+                    .hasSize(1 + spec.parameters().size());
+        }
     }
 
     @Test

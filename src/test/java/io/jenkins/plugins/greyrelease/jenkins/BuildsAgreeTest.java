@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jenkins.plugins.greyrelease.jenkins.step.HelpFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,6 +84,16 @@ class BuildsAgreeTest {
         String generator = "/project/build/plugins/plugin[artifactId='openapi-generator-maven-plugin']";
 
         assertThat(text(jenkins, generator)).isNotEmpty().isEqualTo(text(central, generator));
+    }
+
+    @Test
+    void theyGenerateTheSameHelpFiles() {
+        String execution = "//plugin[artifactId='maven-antrun-plugin']//execution[id='help-files']";
+
+        assertThat(text(jenkins, execution)).isEqualTo(text(central, execution));
+        assertThat(texts(jenkins, execution + "//@*"))
+                .contains(HelpFiles.class.getName())
+                .isEqualTo(texts(central, execution + "//@*"));
     }
 
     @Test

@@ -3,60 +3,44 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import io.jenkins.plugins.greyrelease.step.catalog.StepForms;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The help of each step and parameter says what its {@code StepSpec} says. {@code -Dhelp.write=true} writes the files.
- */
 class HelpTest {
-    private static final Path RESOURCES = Path.of("src/main/resources/io/jenkins/plugins/greyrelease/jenkins/step");
+    @TempDir
+    static Path classes;
 
-    static Stream<String> steps() {
-        return StepCatalog.all().stream().map(StepSpec::name);
+    @BeforeAll
+    static void generate() throws IOException {
+        HelpFiles.main(classes.toString());
     }
 
-    @ParameterizedTest
-    @MethodSource("steps")
-    void everyParameterHasItsHelp(String step) throws Exception {
-        StepSpec spec = StepCatalog.named(step).orElseThrow();
-        Map<String, String> wanted = new LinkedHashMap<>();
-        wanted.put("help.html", page(spec.help()));
-        for (Parameter parameter : spec.parameters()) {
-            wanted.put("help-" + parameter.name() + ".html", page(StepForms.help(parameter)));
+    @Test
+    void helpIsWrittenWhereJenkinsLooksForIt() throws Exception {
+        for (StepSpec spec : StepCatalog.all()) {
+            Path directory = directory(new JenkinsBinding(spec).type());
+
+            assertThat(directory.resolve("help.html")).isNotEmptyFile();
+            assertThat(spec.names()).allSatisfy(name -> assertThat(directory.resolve("help-" + name + ".html"))
+                    .isNotEmptyFile());
         }
-        Path directory = RESOURCES.resolve(new JenkinsBinding(spec).type().getSimpleName());
-        if (Boolean.getBoolean("help.write")) {
-            Files.createDirectories(directory);
-            for (Map.Entry<String, String> file : wanted.entrySet()) {
-                Files.writeString(directory.resolve(file.getKey()), file.getValue());
-            }
-        }
-        assertThat(files(directory)).isEqualTo(wanted);
     }
 
-    private static String page(String text) {
-        return "<div>" + text.replace("&", "&amp;").replace("<", "&lt;") + "</div>\n";
+    @Test
+    void helpStatesTheDefaultOrThatTheParameterIsRequired() {
+        Path directory = directory(CanaryBatchStep.class);
+
+        assertThat(directory.resolve("help-progressDeadline.html"))
+                .hasContent("<div>How long pods may take to come up. If it is not given: 10m.</div>");
+        assertThat(directory.resolve("help-app.html"))
+                .hasContent("<div>Name of the Deployment. Needed, here or as a default of the job.</div>");
     }
 
-    private static Map<String, String> files(Path directory) throws IOException {
-        Map<String, String> files = new LinkedHashMap<>();
-        if (Files.exists(directory)) {
-            try (Stream<Path> all = Files.list(directory)) {
-                for (Path file : all.filter(f -> f.toString().endsWith(".html")).toList()) {
-                    files.put(file.getFileName().toString(), Files.readString(file));
-                }
-            }
-        }
-        return files;
+    private static Path directory(Class<?> step) {
+        return classes.resolve(step.getName().replace('.', '/'));
     }
 }
