@@ -21,16 +21,9 @@ class ForgedVariablesTest {
     @TempDir
     private Path dir;
 
-    private String log(String jenkinsfile) throws IOException {
-        Shell shell = new Shell(dir);
-        shell.rehearse(shell.file("Jenkinsfile", jenkinsfile));
-        assertThat(shell.out()).as(shell.err()).contains("Finished: ").doesNotContain("Broken rule");
-        return shell.out();
-    }
-
     @Test
     void stepsInABlockUseItsReleaseAndScriptsSeeTheVariables() throws IOException {
-        String log = log(RELEASE + " { if (env.GREY_BATCH == '1') { " + FORGED + """
+        String log = new Shell(dir).finishedLog(RELEASE + " { if (env.GREY_BATCH == '1') { " + FORGED + """
                  {
                   echo "script: ${env.GREY_BATCH}"
                   trafficShift(weight: 30)
@@ -47,7 +40,7 @@ class ForgedVariablesTest {
     @ParameterizedTest
     @ValueSource(strings = {"metricGate()", "logGate(pattern: 'ERROR')", "trafficShift(weight: 30)"})
     void variablesDoNotReplaceTheBlockOfARelease(String step) throws IOException {
-        assertThat(log(RELEASE + " { }\n" + FORGED + " { " + step + " }"))
+        assertThat(new Shell(dir).finishedLog(RELEASE + " { }\n" + FORGED + " { " + step + " }"))
                 .contains("call it in the block of canaryBatch", "Finished: FAILURE");
     }
 }

@@ -18,13 +18,6 @@ class MarkedChecksTest {
     @TempDir
     private Path dir;
 
-    private String log(String jenkinsfile) throws IOException {
-        Shell shell = new Shell(dir);
-        shell.rehearse(shell.file("Jenkinsfile", jenkinsfile));
-        assertThat(shell.out()).as(shell.err()).contains("Finished: ").doesNotContain("Broken rule");
-        return shell.out();
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             catchError { error 'smoke test failed' }               | catchError marked the build as FAILURE
@@ -34,9 +27,9 @@ class MarkedChecksTest {
             currentBuild.result = 'FAILURE'                        | the block marked the build as FAILURE
             """)
     void aMarkWarnsByDefaultAndFailsTheCheckOnRequest(String block, String message) throws IOException {
-        assertThat(log(RELEASE.formatted(false, block)))
+        assertThat(new Shell(dir).finishedLog(RELEASE.formatted(false, block)))
                 .contains(message + " in the check of batch 1, but the release continues", "cart runs the new version");
-        assertThat(log(RELEASE.formatted(true, block)))
+        assertThat(new Shell(dir).finishedLog(RELEASE.formatted(true, block)))
                 .contains("check of batch 1 in gd9-a failed: " + message, "Finished: FAILURE")
                 .doesNotContain("check of batch 1 passed");
     }
@@ -49,28 +42,29 @@ class MarkedChecksTest {
             })
     void resultsFromOutsideTheBlockDoNotCount(String around) throws IOException {
         String block = "catchError(buildResult: 'SUCCESS', stageResult: 'FAILURE') { error 'optional' }; sleep 300";
-        assertThat(log(around.formatted(RELEASE.formatted(true, block))))
+        assertThat(new Shell(dir).finishedLog(around.formatted(RELEASE.formatted(true, block))))
                 .contains("cart runs the new version")
                 .doesNotContain("marked the build");
     }
 
     @Test
     void aMarkCountsAlthoughTheBuildWasUnstableBefore() throws IOException {
-        assertThat(log("unstable 'before'\n" + RELEASE.formatted(true, "unstable 'inside'")))
+        assertThat(new Shell(dir).finishedLog("unstable 'before'\n" + RELEASE.formatted(true, "unstable 'inside'")))
                 .contains("check of batch 1 in gd9-a failed: unstable marked the build as UNSTABLE");
     }
 
     @Test
     void votersAreWarned() throws IOException {
         String block = "catchError { error 'no' }; manualApproval 'Continue?'";
-        assertThat(log(RELEASE.formatted(false, block)))
+        assertThat(new Shell(dir).finishedLog(RELEASE.formatted(false, block)))
                 .contains("warning: catchError marked the build as FAILURE in this check; if you approve, the release");
-        assertThat(log(RELEASE.formatted(true, block))).contains("so the check fails even if you approve");
+        assertThat(new Shell(dir).finishedLog(RELEASE.formatted(true, block)))
+                .contains("so the check fails even if you approve");
     }
 
     @Test
     void aCheckThatIsBoundToFailSendsNoMoreRequests() throws IOException {
-        assertThat(log(RELEASE.formatted(true, "unstable 'flaky'; trafficShift(50)")))
+        assertThat(new Shell(dir).finishedLog(RELEASE.formatted(true, "unstable 'flaky'; trafficShift(50)")))
                 .contains("so the share of requests was not changed")
                 .doesNotContain("send 50 %");
     }
@@ -78,8 +72,9 @@ class MarkedChecksTest {
     @Test
     void aStepThatStartsAReleasePassesTheParameterOn() throws IOException {
         assertThat(
-                        log(
-                                "rackSpread(apply: 'shop/cart', clusters: ['gd9-a'], failOnUnstable: true) { unstable 'flaky' }"))
+                        new Shell(dir)
+                                .finishedLog(
+                                        "rackSpread(apply: 'shop/cart', clusters: ['gd9-a'], failOnUnstable: true) { unstable 'flaky' }"))
                 .contains("failed: unstable marked the build as UNSTABLE");
     }
 }

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -43,6 +45,13 @@ public final class Shell {
         out = said.toString();
         err = complained.toString();
         return code;
+    }
+
+    /** Rehearses this pipeline text and returns its log. The run must finish without breaking an invariant. */
+    String finishedLog(String pipeline) throws IOException {
+        rehearse(file("Jenkinsfile", pipeline));
+        assertThat(out()).as(err()).contains("Finished: ").doesNotContain("Broken rule");
+        return out();
     }
 
     /** Rehearses a Jenkinsfile, or what the first word says instead, with report and trace written beside it. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jenkinsci.plugins.workflow.actions.ArgumentsAction;
 import org.jenkinsci.plugins.workflow.actions.BodyInvocationAction;
 import org.jenkinsci.plugins.workflow.actions.ThreadNameAction;
@@ -62,7 +63,8 @@ final class FlowMarks {
         if (before != null
                 && now.isWorseThan(before)
                 && now.isWorseThan(worst.result())
-                && !inParallel(last, release)) {
+                && !inParallel(last.getEnclosingBlocks().stream()
+                        .dropWhile(block -> !block.getId().equals(release)))) {
             worst = new Found(now, BuildMark.SCRIPT);
         }
         return worst.result() == Result.SUCCESS
@@ -112,9 +114,8 @@ final class FlowMarks {
         return given == null ? Result.SUCCESS : Result.fromString(given.toString());
     }
 
-    private static boolean inParallel(FlowNode node, String release) {
-        return node.getEnclosingBlocks().stream()
-                .dropWhile(block -> !block.getId().equals(release))
-                .anyMatch(block -> block.getAction(ThreadNameAction.class) != null);
+    /** Whether one of these enclosing blocks is a branch of {@code parallel}. */
+    static boolean inParallel(Stream<? extends FlowNode> blocks) {
+        return blocks.anyMatch(block -> block.getAction(ThreadNameAction.class) != null);
     }
 }

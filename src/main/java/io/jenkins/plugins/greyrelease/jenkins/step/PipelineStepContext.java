@@ -30,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jenkinsci.plugins.workflow.actions.BodyInvocationAction;
-import org.jenkinsci.plugins.workflow.actions.ThreadNameAction;
 import org.jenkinsci.plugins.workflow.actions.WarningAction;
 import org.jenkinsci.plugins.workflow.graph.BlockEndNode;
 import org.jenkinsci.plugins.workflow.graph.FlowNode;
@@ -66,8 +65,7 @@ record PipelineStepContext(StepContext context, String step) {
 
     private boolean isInParallel() {
         try {
-            return context.get(FlowNode.class).getEnclosingBlocks().stream()
-                    .anyMatch(block -> block.getAction(ThreadNameAction.class) != null);
+            return FlowMarks.inParallel(context.get(FlowNode.class).getEnclosingBlocks().stream());
         } catch (IOException | InterruptedException e) {
             LOGGER.log(Level.WARNING, e, () -> "Could not determine whether " + step + " runs in a parallel branch");
             return false;
