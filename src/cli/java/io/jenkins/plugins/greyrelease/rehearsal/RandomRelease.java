@@ -96,14 +96,15 @@ record RandomRelease(
                 new ReleaseSpec.Change.Image(Optional.empty(), image(APP, 2)),
                 clusters,
                 new Batches(batches, spread, random.nextInt(1, 3), false),
-                new PodLimits(
-                        ReleaseSpec.Capacity.AUTO,
+                PodLimits.DEFAULT.withLimits(
                         random.nextBoolean() ? Optional.empty() : Optional.of(String.valueOf(random.nextInt(1, 4))),
                         Optional.of(List.of("0", "0", "1", "25%").get(random.nextInt(4)))),
                 Timing.DEFAULT
                         .withProgressDeadline(Duration.ofMinutes(2))
                         .withSoak(Duration.ofSeconds(random.nextInt(2) * 30L)),
-                mayContinue ? new FailurePolicy(OnFailure.CONTINUE, OnFailure.ROLLBACK, 1) : FailurePolicy.DEFAULT,
+                mayContinue
+                        ? FailurePolicy.DEFAULT.with(OnFailure.CONTINUE, OnFailure.ROLLBACK, 1)
+                        : FailurePolicy.DEFAULT,
                 TrafficPolicy.DEFAULT,
                 false,
                 List.of());

@@ -71,7 +71,7 @@ final class RandomTraffic implements RandomScenario {
                 new ReleaseSpec.Change.Image(Optional.empty(), RandomRelease.image(app, 2)),
                 clusters,
                 new Batches(batches, blueGreen ? Spread.SEQUENCE : random.pick(List.of(Spread.values())), 1, false),
-                new PodLimits(ReleaseSpec.Capacity.AUTO, Optional.empty(), Optional.of("0")),
+                PodLimits.DEFAULT.withLimits(Optional.empty(), Optional.of("0")),
                 Timing.DEFAULT
                         .withProgressDeadline(Duration.ofMinutes(3))
                         .withSoak(Duration.ofSeconds(random.chance(20) ? 20 : 0)),

@@ -12,4 +12,9 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec.OnFailure;
 public record FailurePolicy(OnFailure onFailure, OnFailure onAbort, int maxFailedClusters) {
     /** What holds if nothing is said. */
     public static final FailurePolicy DEFAULT = new FailurePolicy(OnFailure.ROLLBACK, OnFailure.ROLLBACK, 0);
+
+    /** The same with other reactions. */
+    public FailurePolicy with(OnFailure failure, OnFailure abort, int failedClusters) {
+        return new FailurePolicy(failure, abort, failedClusters);
+    }
 }

@@ -18,4 +18,9 @@ public record PodLimits(Capacity capacity, Optional<String> maxSurge, Optional<S
     public PodLimits withCapacity(Capacity other) {
         return new PodLimits(other, maxSurge, maxUnavailable);
     }
+
+    /** The same with other limits. */
+    public PodLimits withLimits(Optional<String> surge, Optional<String> unavailable) {
+        return new PodLimits(capacity, surge, unavailable);
+    }
 }

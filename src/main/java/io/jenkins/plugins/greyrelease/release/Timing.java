@@ -14,6 +14,11 @@ public record Timing(Optional<Duration> minReady, Duration progressDeadline, Dur
     /** What holds if nothing is said. */
     public static final Timing DEFAULT = new Timing(Optional.empty(), Duration.ofMinutes(10), Duration.ZERO);
 
+    /** The same with another time that a pod must be ready. */
+    public Timing withMinReady(Optional<Duration> other) {
+        return new Timing(other, progressDeadline, soak);
+    }
+
     /** The same with another time for slices. */
     public Timing withProgressDeadline(Duration other) {
         return new Timing(minReady, other, soak);

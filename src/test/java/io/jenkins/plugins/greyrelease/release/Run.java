@@ -38,10 +38,12 @@ public final class Run {
                 false,
                 new SurgeLimits(String.valueOf(maxSurge), String.valueOf(maxUnavailable)),
                 Duration.ZERO,
-                Duration.ofMinutes(10),
                 Integer.MAX_VALUE,
                 "",
                 "",
+                PodLimits.DEFAULT,
+                Timing.DEFAULT,
+                FailurePolicy.DEFAULT,
                 TrafficPolicy.DEFAULT);
     }
 

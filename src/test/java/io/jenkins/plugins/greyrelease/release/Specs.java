@@ -173,9 +173,12 @@ public final class Specs {
                 change,
                 clusters,
                 new Batches(batches, spread, maxParallel, strict),
-                new PodLimits(capacity, maxSurge, maxUnavailable),
-                new Timing(minReady, progressDeadline, soak),
-                new FailurePolicy(onFailure, onAbort, maxFailedClusters),
+                PodLimits.DEFAULT.withCapacity(capacity).withLimits(maxSurge, maxUnavailable),
+                Timing.DEFAULT
+                        .withMinReady(minReady)
+                        .withProgressDeadline(progressDeadline)
+                        .withSoak(soak),
+                FailurePolicy.DEFAULT.with(onFailure, onAbort, maxFailedClusters),
                 traffic,
                 gitopsHandled,
                 List.of());

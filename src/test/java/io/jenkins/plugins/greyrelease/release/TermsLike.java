@@ -88,10 +88,12 @@ public final class TermsLike {
                 surge,
                 surgeLimits,
                 minReady,
-                progressDeadline,
                 base.maxReplicas(),
                 base.expects(),
                 base.applied(),
+                base.podLimits(),
+                base.timing().withProgressDeadline(progressDeadline),
+                base.failures(),
                 traffic);
     }
 }

@@ -223,10 +223,12 @@ public final class Preflight {
                 limits.surge(),
                 limits.surgeLimits(),
                 limits.minReady(),
-                spec.timing().progressDeadline(),
                 limits.maxReplicas(),
                 "",
                 LastApplied.names(spec.change()),
+                spec.limits(),
+                spec.timing(),
+                spec.failures(),
                 spec.traffic());
     }
 

@@ -198,10 +198,12 @@ public record RolloutContext(
                         limits.surge(),
                         limits.surgeLimits(),
                         limits.minReady(),
-                        spec.timing().progressDeadline(),
                         limits.maxReplicas(),
                         runs.map(TemplateHash::of).orElse(""),
                         revert ? "" : LastApplied.names(spec.change()),
+                        spec.limits(),
+                        spec.timing(),
+                        spec.failures(),
                         spec.traffic()));
     }
 

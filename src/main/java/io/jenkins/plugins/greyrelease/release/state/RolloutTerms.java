@@ -1,6 +1,9 @@
 package io.jenkins.plugins.greyrelease.release.state;
 
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.jenkins.plugins.greyrelease.release.FailurePolicy;
+import io.jenkins.plugins.greyrelease.release.PodLimits;
+import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import java.time.Duration;
 
@@ -17,11 +20,13 @@ import java.time.Duration;
  * @param surge whether the canary is extra and stable is left alone until the last batch
  * @param surgeLimits pods above and below the desired number at most
  * @param minReady how long a pod must be ready to count
- * @param progressDeadline how long pods may take until a slice has failed
  * @param maxReplicas the autoscaler's upper bound, {@link Integer#MAX_VALUE} without one
  * @param expects hash of the template that stable has when this release locks it, as preflight saw it or as it was
  *     released; empty: any. If it differs, somebody has changed it, and the release would undo that change
  * @param applied the names of the fields that its manifest has, see {@code LastApplied}; empty if it has none
+ * @param podLimits as requested; {@code surge} and {@code surgeLimits} are the values resolved for this cluster
+ * @param timing as requested; {@code minReady} is the value resolved for this cluster
+ * @param failures what a failure or an abort leads to
  * @param traffic which requests go to the new version
  */
 public record RolloutTerms(
@@ -35,14 +40,21 @@ public record RolloutTerms(
         boolean surge,
         SurgeLimits surgeLimits,
         Duration minReady,
-        Duration progressDeadline,
         int maxReplicas,
         String expects,
         String applied,
+        PodLimits podLimits,
+        Timing timing,
+        FailurePolicy failures,
         TrafficPolicy traffic) {
 
     /** Who drives a release: its id, and the number of its process. */
     public record Holder(String release, int epoch) {}
+
+    /** How long pods may take until a slice has failed. */
+    public Duration progressDeadline() {
+        return timing.progressDeadline();
+    }
 
     /** The value of {@link ReleaseLabels#CAPACITY}. */
     public String capacity() {

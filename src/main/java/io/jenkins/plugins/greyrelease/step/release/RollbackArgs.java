@@ -106,7 +106,7 @@ public record RollbackArgs(
                 batches,
                 PodLimits.DEFAULT,
                 Timing.DEFAULT,
-                new FailurePolicy(OnFailure.PAUSE, OnFailure.PAUSE, 0),
+                FailurePolicy.DEFAULT.with(OnFailure.PAUSE, OnFailure.PAUSE, 0),
                 TrafficPolicy.DEFAULT,
                 false,
                 ClusterChoice.without(without, names));

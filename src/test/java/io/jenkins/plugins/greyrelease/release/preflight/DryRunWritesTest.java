@@ -9,7 +9,10 @@ import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
+import io.jenkins.plugins.greyrelease.release.FailurePolicy;
+import io.jenkins.plugins.greyrelease.release.PodLimits;
 import io.jenkins.plugins.greyrelease.release.Rig;
+import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
 import io.jenkins.plugins.greyrelease.release.state.SurgeLimits;
@@ -94,10 +97,12 @@ class DryRunWritesTest {
                 false,
                 new SurgeLimits("1", "0"),
                 Duration.ZERO,
-                Duration.ofMinutes(10),
                 10,
                 "",
                 "",
+                PodLimits.DEFAULT,
+                Timing.DEFAULT,
+                FailurePolicy.DEFAULT,
                 TrafficPolicy.DEFAULT);
         var asked = new DryRunWrites(under(policy, rig.ports.get(CLUSTER)))
                 .problems(stable, terms, 3, rig.servers.get(CLUSTER).list(Kind.REPLICA_SET, Rig.NS, null));
