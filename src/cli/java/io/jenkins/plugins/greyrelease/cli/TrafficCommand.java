@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.release.proxy.RulesFollower;
 import io.jenkins.plugins.greyrelease.release.proxy.RulesServer;
+import io.jenkins.plugins.greyrelease.runtime.AtomicFiles;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.io.IOException;
@@ -17,9 +18,8 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
@@ -135,10 +135,8 @@ final class TrafficCommand implements Callable<Integer> {
 
     /** Readers see the former rules or the new ones, never a part of them. */
     private void write(String rules) {
-        Path part = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.writeString(part, rules);
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.write(file, rules.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException("writing the rules into " + file + " failed", e);
         }

@@ -4,12 +4,11 @@ import com.fasterxml.jackson.core.JacksonException;
 import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
 import io.jenkins.plugins.greyrelease.picture.ReleaseTimeline;
 import io.jenkins.plugins.greyrelease.picture.TimelineRecorder;
+import io.jenkins.plugins.greyrelease.runtime.AtomicFiles;
 import java.io.IOException;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -63,20 +62,9 @@ final class HistoryFile implements TimelineRecorder.Archive {
         Path target = file.get();
         try {
             Files.createDirectories(Objects.requireNonNull(target.getParent(), "a run has a folder"));
-            Path fresh = target.resolveSibling(target.getFileName() + ".new");
-            Files.write(fresh, ManifestJson.MAPPER.writeValueAsBytes(recording));
-            replace(fresh, target);
+            AtomicFiles.write(target, ManifestJson.MAPPER.writeValueAsBytes(recording));
         } catch (IOException e) {
             LOGGER.log(Level.WARNING, "The drawing of a release cannot be kept in " + target, e);
-        }
-    }
-
-    private static void replace(Path fresh, Path target) throws IOException {
-        try {
-            Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } catch (AtomicMoveNotSupportedException e) {
-            LOGGER.log(Level.FINE, "No atomic move on this file system", e);
-            Files.move(fresh, target, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 }

@@ -3,11 +3,11 @@ package io.jenkins.plugins.greyrelease.jenkins.release;
 import com.fasterxml.jackson.core.JacksonException;
 import io.jenkins.plugins.greyrelease.jenkins.release.VersionsInService.Revision;
 import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
+import io.jenkins.plugins.greyrelease.runtime.AtomicFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -78,10 +78,8 @@ public final class JobLedger {
             return;
         }
         Path file = job.get().toPath().resolve(NAME);
-        Path fresh = file.resolveSibling(NAME + ".new");
         try {
-            Files.write(fresh, ManifestJson.MAPPER.writeValueAsBytes(now));
-            Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.write(file, ManifestJson.MAPPER.writeValueAsBytes(now));
         } catch (IOException e) {
             LOGGER.log(Level.WARNING, "What runs where cannot be kept in " + file, e);
         }

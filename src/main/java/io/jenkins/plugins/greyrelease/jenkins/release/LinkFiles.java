@@ -5,12 +5,12 @@ import io.jenkins.plugins.greyrelease.gitlab.CommitLink;
 import io.jenkins.plugins.greyrelease.jira.TicketLink;
 import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
 import io.jenkins.plugins.greyrelease.notify.LinkStore;
+import io.jenkins.plugins.greyrelease.runtime.AtomicFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -62,9 +62,7 @@ final class LinkFiles<L> implements LinkStore<L> {
         Path target = file(link);
         try {
             Files.createDirectories(directory);
-            Path fresh = target.resolveSibling(target.getFileName() + ".new");
-            Files.write(fresh, ManifestJson.MAPPER.writeValueAsBytes(link));
-            Files.move(fresh, target, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.write(target, ManifestJson.MAPPER.writeValueAsBytes(link));
         } catch (IOException e) {
             LOGGER.log(
                     Level.WARNING,

@@ -6,13 +6,14 @@ import hudson.model.Run;
 import io.jenkins.plugins.greyrelease.image.checkout.CommitHistory;
 import io.jenkins.plugins.greyrelease.jenkins.release.VersionsInService.Revision;
 import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
+import io.jenkins.plugins.greyrelease.runtime.AtomicFiles;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,12 +32,11 @@ public final class RunCommits {
         if (!all.addAll(checkouts)) {
             return;
         }
-        Path file = run.toPath().resolve(NAME);
-        Path fresh = file.resolveSibling(NAME + ".new");
-        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(fresh))) {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(packed)) {
             ManifestJson.MAPPER.writeValue(out, all);
         }
-        Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING);
+        AtomicFiles.write(run.toPath().resolve(NAME), packed.toByteArray());
     }
 
     private static synchronized List<CommitHistory> read(File run) throws IOException {
