@@ -10,9 +10,9 @@ import io.jenkins.plugins.greyrelease.capacity.Week;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.metric.MetricServer;
 import io.jenkins.plugins.greyrelease.metric.MetricServers;
+import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
-import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -30,15 +30,13 @@ import java.util.function.Consumer;
  *
  * <p>Threads: as the host's.
  */
-final class CapacityAdviceRun implements RunningTask {
-    private final StepEnvironment host;
+final class CapacityAdviceRun extends AbstractTask {
     private final CapacityAdviceArgs args;
     private final List<FleetMember> members;
-    private final CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
-    private volatile String status = "begins";
 
     CapacityAdviceRun(StepEnvironment host, CapacityAdviceArgs args, List<FleetMember> members) {
-        this.host = host;
+        super(host);
+        status = "begins";
         this.args = args;
         this.members = List.copyOf(members);
     }
@@ -141,11 +139,6 @@ final class CapacityAdviceRun implements RunningTask {
 
     @Override
     public void stop(String by) {
-        outcome.complete(new StepOutcome(Status.ABORTED, "stopped by " + by, Map.of()));
-    }
-
-    @Override
-    public String status() {
-        return status;
+        finish(Status.ABORTED, "stopped by " + by);
     }
 }

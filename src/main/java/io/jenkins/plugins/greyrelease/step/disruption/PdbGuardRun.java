@@ -8,7 +8,7 @@ import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.SerialExecutor;
-import io.jenkins.plugins.greyrelease.step.RunningTask;
+import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -30,24 +30,20 @@ import java.util.function.Function;
  *
  * <p>Threads: everything happens one after the other on the host's threads.
  */
-final class PdbGuardRun implements RunningTask {
+final class PdbGuardRun extends AbstractTask {
     /** How often to plan again if the cluster has changed, or a call failed. */
     private static final int TRIES = 5;
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
-    private final StepEnvironment host;
     private final PdbGuardArgs args;
     private final List<BudgetClient> clients;
     private final SerialExecutor serial;
-    private final CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
     private final Map<String, BudgetReview> reviews = new LinkedHashMap<>();
     private final Map<String, List<String>> done = new LinkedHashMap<>();
-    private volatile String status = "about to begin";
-    private volatile String stoppedBy;
 
     PdbGuardRun(StepEnvironment host, PdbGuardArgs args, List<FleetMember> members) {
-        this.host = host;
+        super(host);
         this.args = args;
         this.clients = members.stream()
                 .map(member -> new BudgetClient(member.cluster(), args))
@@ -59,16 +55,6 @@ final class PdbGuardRun implements RunningTask {
     public CompletableFuture<StepOutcome> start() {
         serial.execute(this::read);
         return outcome;
-    }
-
-    @Override
-    public void stop(String by) {
-        stoppedBy = by;
-    }
-
-    @Override
-    public String status() {
-        return status;
     }
 
     private void read() {

@@ -6,9 +6,9 @@ import io.jenkins.plugins.greyrelease.jira.JiraException;
 import io.jenkins.plugins.greyrelease.jira.Ticket;
 import io.jenkins.plugins.greyrelease.jira.TicketLink;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.RunRef;
-import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -27,17 +27,13 @@ import java.util.function.Supplier;
  *
  * <p>Threads: as the host's.
  */
-final class JiraChangeRun implements RunningTask {
+final class JiraChangeRun extends AbstractTask {
     private static final String CREATED = "ticket";
 
-    private final StepEnvironment host;
     private final JiraChangeArgs args;
-    private final CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
-    private volatile String status = "about to begin";
-    private volatile String stoppedBy;
 
     JiraChangeRun(StepEnvironment host, JiraChangeArgs args) {
-        this.host = host;
+        super(host);
         this.args = args;
     }
 
@@ -194,23 +190,12 @@ final class JiraChangeRun implements RunningTask {
 
     private void fail(Throwable cause) {
         if (cause instanceof StoppedException) {
-            outcome.complete(new StepOutcome(Status.ABORTED, cause.getMessage(), Map.of()));
+            finish(Status.ABORTED, cause.getMessage());
         } else if (cause instanceof JiraException || cause instanceof HttpFailure) {
-            outcome.complete(new StepOutcome(Status.FAILURE, cause.getMessage(), Map.of()));
+            finish(Status.FAILURE, cause.getMessage());
         } else {
             outcome.completeExceptionally(cause);
         }
-    }
-
-    /** Begins nothing new; calls under way end within minutes. */
-    @Override
-    public void stop(String by) {
-        stoppedBy = by;
-    }
-
-    @Override
-    public String status() {
-        return status;
     }
 
     /** Ends the chain of futures after a stop. */

@@ -8,9 +8,9 @@ import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.metric.VersionCounts;
 import io.jenkins.plugins.greyrelease.metric.VersionLogs;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
-import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -26,16 +26,14 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Threads: as the host's.
  */
-final class LogGateRun implements RunningTask {
-    private final StepEnvironment host;
+final class LogGateRun extends AbstractTask {
     private final LogGateArgs args;
     private final TaskRunner.Rules rules;
-    private final CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
     private List<VersionLogs> places = List.of();
     private volatile GateWatch watch;
 
     LogGateRun(StepEnvironment host, LogGateArgs args, TaskRunner.Rules rules) {
-        this.host = host;
+        super(host);
         this.args = args;
         this.rules = rules;
     }
@@ -134,7 +132,7 @@ final class LogGateRun implements RunningTask {
             }
             places.forEach(VersionLogs::close);
         });
-        outcome.complete(new StepOutcome(Status.ABORTED, "stopped by " + by, Map.of()));
+        finish(Status.ABORTED, "stopped by " + by);
     }
 
     @Override

@@ -7,9 +7,9 @@ import io.jenkins.plugins.greyrelease.metric.MetricServers;
 import io.jenkins.plugins.greyrelease.metric.VersionCounts;
 import io.jenkins.plugins.greyrelease.metric.VersionMetrics;
 import io.jenkins.plugins.greyrelease.metric.VersionPodNames;
+import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
-import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -25,16 +25,14 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Threads: as the host's.
  */
-final class MetricGateRun implements RunningTask {
-    private final StepEnvironment host;
+final class MetricGateRun extends AbstractTask {
     private final MetricGateArgs args;
     private final TaskRunner.Rules rules;
-    private final CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
     private volatile GateWatch watch;
 
     MetricGateRun(StepEnvironment host, MetricGateArgs args, TaskRunner.Rules rules) {
+        super(host);
         this.rules = rules;
-        this.host = host;
         this.args = args;
     }
 
@@ -51,11 +49,13 @@ final class MetricGateRun implements RunningTask {
             servers = MetricServers.chosen(host.services().metrics(), args.source(), args.requests());
         } catch (IllegalStateException e) {
             boolean none = host.services().metrics().isEmpty();
-            return refused(e.getMessage() + (none ? " (" + ExternalServices.WHERE + ")" : ""));
+            return finish(Status.REFUSED, e.getMessage() + (none ? " (" + ExternalServices.WHERE + ")" : ""));
         }
         if (args.requests().isByService() && !batch.hasServices()) {
-            return refused("metrics by Service need a Service for each version, and this release has none. Give the"
-                    + " release the parameter 'traffic', or use metrics by pod");
+            return finish(
+                    Status.REFUSED,
+                    "metrics by Service need a Service for each version, and this release has none. Give the"
+                            + " release the parameter 'traffic', or use metrics by pod");
         }
         BatchTraffic traffic = new BatchTraffic(
                 host,
@@ -98,11 +98,6 @@ final class MetricGateRun implements RunningTask {
                 listed);
     }
 
-    private CompletableFuture<StepOutcome> refused(String why) {
-        outcome.complete(new StepOutcome(Status.REFUSED, why, Map.of()));
-        return outcome;
-    }
-
     private void end(GateVerdict verdict, VersionCounts sum) {
         Map<String, String> counted = new TreeMap<>();
         counted.put("canaryRequests", Long.toString(sum.canary()));
@@ -117,7 +112,7 @@ final class MetricGateRun implements RunningTask {
         if (watch != null) {
             watch.stop();
         }
-        outcome.complete(new StepOutcome(Status.ABORTED, "stopped by " + by, Map.of()));
+        finish(Status.ABORTED, "stopped by " + by);
     }
 
     @Override

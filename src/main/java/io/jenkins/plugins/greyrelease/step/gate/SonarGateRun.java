@@ -9,8 +9,8 @@ import io.jenkins.plugins.greyrelease.sonar.QualityGate;
 import io.jenkins.plugins.greyrelease.sonar.ReportTask;
 import io.jenkins.plugins.greyrelease.sonar.Sonar;
 import io.jenkins.plugins.greyrelease.sonar.SonarException;
+import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
-import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepDeadline;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
@@ -27,18 +27,16 @@ import java.util.stream.Collectors;
  *
  * <p>Threads: as the host's.
  */
-final class SonarGateRun implements RunningTask {
+final class SonarGateRun extends AbstractTask {
     /** How long to ask at least after a restart: the result may have come meanwhile. */
     private static final Duration LAST_LOOK = Duration.ofMinutes(1);
 
-    private final StepEnvironment host;
     private final SonarGateArgs args;
-    private final CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
     private volatile GateWait wait;
     private volatile CompletableFuture<GateReport> report;
 
     SonarGateRun(StepEnvironment host, SonarGateArgs args) {
-        this.host = host;
+        super(host);
         this.args = args;
     }
 
@@ -46,11 +44,9 @@ final class SonarGateRun implements RunningTask {
     public CompletableFuture<StepOutcome> start() {
         Optional<Sonar> sonar = host.services().sonarqube();
         if (sonar.isEmpty()) {
-            outcome.complete(new StepOutcome(
+            return finish(
                     Status.REFUSED,
-                    "no SonarQube is configured; give its address and a token (" + ExternalServices.WHERE + ")",
-                    Map.of()));
-            return outcome;
+                    "no SonarQube is configured; give its address and a token (" + ExternalServices.WHERE + ")");
         }
         analysis(sonar.get())
                 .thenCompose(analysis -> waited(sonar.get(), analysis))
@@ -151,7 +147,7 @@ final class SonarGateRun implements RunningTask {
      */
     private void fail(Throwable cause) {
         if (cause instanceof SonarException || cause instanceof HttpFailure || cause.getMessage() != null) {
-            outcome.complete(new StepOutcome(Status.FAILURE, cause.getMessage(), Map.of()));
+            finish(Status.FAILURE, cause.getMessage());
         } else {
             outcome.completeExceptionally(cause);
         }
@@ -159,7 +155,7 @@ final class SonarGateRun implements RunningTask {
 
     @Override
     public void stop(String by) {
-        outcome.complete(new StepOutcome(Status.ABORTED, "stopped by " + by, Map.of()));
+        finish(Status.ABORTED, "stopped by " + by);
         CompletableFuture<GateReport> waiting = report;
         if (waiting != null) {
             waiting.cancel(false);

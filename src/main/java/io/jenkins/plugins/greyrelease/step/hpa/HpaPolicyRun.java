@@ -11,8 +11,8 @@ import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
-import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -31,11 +31,10 @@ import java.util.stream.Stream;
  *
  * <p>Threads: as {@link StepEnvironment} says.
  */
-final class HpaPolicyRun implements RunningTask {
+final class HpaPolicyRun extends AbstractTask {
     /** How often to read and write again after a conflict. */
     private static final int MOST_LOOKS = 5;
 
-    private final StepEnvironment host;
     private final HpaPolicyArgs args;
     private final HpaPolicy policy;
     private final Map<String, HpaWrite> writes = new LinkedHashMap<>();
@@ -43,8 +42,6 @@ final class HpaPolicyRun implements RunningTask {
     private final List<Throwable> failures = new ArrayList<>();
     private final List<Map<String, Object>> done = new ArrayList<>();
     private final List<FleetMember> members;
-    private volatile String status = "about to begin";
-    private volatile String stoppedBy;
 
     /**
      * Does nothing before {@link #start}.
@@ -52,7 +49,7 @@ final class HpaPolicyRun implements RunningTask {
      * @param members the clusters, in order, at least one
      */
     HpaPolicyRun(StepEnvironment host, HpaPolicyArgs args, List<FleetMember> members) {
-        this.host = host;
+        super(host);
         this.members = List.copyOf(members);
         this.args = args;
         this.policy = args.policy();
@@ -67,16 +64,6 @@ final class HpaPolicyRun implements RunningTask {
                 .toList();
         return CompletableFuture.allOf(looks.toArray(new CompletableFuture<?>[0]))
                 .thenCompose(all -> decide());
-    }
-
-    @Override
-    public void stop(String by) {
-        stoppedBy = by;
-    }
-
-    @Override
-    public String status() {
-        return status;
     }
 
     private String names() {

@@ -10,9 +10,9 @@ import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Printable;
 import io.jenkins.plugins.greyrelease.runtime.SerialExecutor;
+import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
-import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -29,24 +29,21 @@ import java.util.stream.Stream;
  *
  * <p>Threads: everything happens one after the other on the host's threads.
  */
-final class NodeLabelsRun implements RunningTask {
+final class NodeLabelsRun extends AbstractTask {
     /** The log has as many single changes; all are in what the step returns. */
     private static final int MOST_SHOWN = 50;
 
-    private final StepEnvironment host;
     private final NodeLabelsArgs args;
     private final List<FleetMember> members;
     private final SerialExecutor serial;
-    private final CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
     private List<NodeChange> changes = List.of();
     private List<String> unknown = List.of();
     private List<String> risks = List.of();
     private final List<ClusterLabeler> labelers = new ArrayList<>();
-    private volatile String status = "reads the table";
-    private volatile String stoppedBy;
 
     NodeLabelsRun(StepEnvironment host, NodeLabelsArgs args, List<FleetMember> members) {
-        this.host = host;
+        super(host);
+        status = "reads the table";
         this.args = args;
         this.members = List.copyOf(members);
         this.serial = new SerialExecutor(host.scheduler(), outcome::completeExceptionally);
@@ -206,10 +203,5 @@ final class NodeLabelsRun implements RunningTask {
     public void stop(String by) {
         stoppedBy = by;
         serial.execute(() -> labelers.forEach(ClusterLabeler::stop));
-    }
-
-    @Override
-    public String status() {
-        return status;
     }
 }

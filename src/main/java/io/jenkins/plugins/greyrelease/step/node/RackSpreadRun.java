@@ -10,7 +10,7 @@ import io.jenkins.plugins.greyrelease.manifest.SpreadPatch;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
-import io.jenkins.plugins.greyrelease.step.RunningTask;
+import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -25,19 +25,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** {@code rackSpread} without {@code apply}: reads nodes and pods, and says what one rack would take. */
-final class RackSpreadRun implements RunningTask {
+final class RackSpreadRun extends AbstractTask {
     /** The log names as many things of a kind; all crowded apps are in what the step returns. */
     private static final int MOST_SHOWN = 50;
 
     private static final int MOST_NAMED = 10;
 
-    private final StepEnvironment host;
     private final RackSpreadArgs args;
     private final List<FleetMember> members;
-    private volatile String stoppedBy;
 
     RackSpreadRun(StepEnvironment host, RackSpreadArgs args, List<FleetMember> members) {
-        this.host = host;
+        super(host);
         this.args = args;
         this.members = List.copyOf(members);
     }
@@ -159,11 +157,6 @@ final class RackSpreadRun implements RunningTask {
             map.put("patch", SpreadPatch.over(args.label()));
         }
         return map;
-    }
-
-    @Override
-    public void stop(String by) {
-        stoppedBy = by;
     }
 
     @Override

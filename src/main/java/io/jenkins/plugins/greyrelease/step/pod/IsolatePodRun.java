@@ -17,8 +17,8 @@ import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
-import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -43,7 +43,7 @@ import java.util.stream.Collectors;
  *
  * <p>Threads: as {@link StepEnvironment} says.
  */
-final class IsolatePodRun implements RunningTask {
+final class IsolatePodRun extends AbstractTask {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     /** How often to look for the pod that takes its place. */
     private static final int WAITS = 30;
@@ -52,14 +52,11 @@ final class IsolatePodRun implements RunningTask {
     /** The cluster of that pod; a step that an earlier version started has not stored it. */
     private static final String CHOSEN_CLUSTER = "isolatedIn";
 
-    private final StepEnvironment host;
     private final IsolatePodArgs args;
     private final List<FleetMember> members;
-    private volatile String status = "about to begin";
-    private volatile String stoppedBy;
 
     IsolatePodRun(StepEnvironment host, IsolatePodArgs args, List<FleetMember> members) {
-        this.host = host;
+        super(host);
         this.args = args;
         this.members = List.copyOf(members);
     }
@@ -73,16 +70,6 @@ final class IsolatePodRun implements RunningTask {
             }
             throw new IllegalStateException(cause);
         });
-    }
-
-    @Override
-    public void stop(String by) {
-        stoppedBy = by;
-    }
-
-    @Override
-    public String status() {
-        return status;
     }
 
     private CompletableFuture<StepOutcome> isolate() {

@@ -10,7 +10,7 @@ import io.jenkins.plugins.greyrelease.release.state.AppDeeds;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
-import io.jenkins.plugins.greyrelease.step.RunningTask;
+import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -37,10 +37,9 @@ import java.util.stream.Stream;
  *
  * <p>Threads: as {@link StepEnvironment} says; answers of clusters come on threads of their own.
  */
-final class PodExecRun implements RunningTask {
+final class PodExecRun extends AbstractTask {
     private static final String STARTED = "begun";
 
-    private final StepEnvironment host;
     private final PodExecArgs args;
     private final List<FleetMember> members;
     private final Queue<Target> waiting = new ConcurrentLinkedQueue<>();
@@ -49,8 +48,6 @@ final class PodExecRun implements RunningTask {
     private final Map<String, KubeException> missing = new ConcurrentSkipListMap<>();
     /** Failures of commands that were started, or were to start, in a cluster that became unreachable. */
     private final AtomicInteger disconnected = new AtomicInteger();
-
-    private final CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
 
     /** The pods in which the command was started and has not ended, as {@code cluster/pod}. Guarded by this. */
     private final Set<String> running = new TreeSet<>();
@@ -67,7 +64,7 @@ final class PodExecRun implements RunningTask {
     }
 
     PodExecRun(StepEnvironment host, PodExecArgs args, List<FleetMember> members) {
-        this.host = host;
+        super(host);
         this.args = args;
         this.members = List.copyOf(members);
     }

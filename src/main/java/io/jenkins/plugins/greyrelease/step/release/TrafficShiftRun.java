@@ -4,26 +4,23 @@ import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.TrafficShift;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
-import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code trafficShift}: asks the enclosing release for a share, and waits until the gateways have applied it. */
-final class TrafficShiftRun implements RunningTask {
-    private final StepEnvironment host;
+final class TrafficShiftRun extends AbstractTask {
     private final TrafficShiftArgs args;
-    private final CompletableFuture<StepOutcome> outcome = new CompletableFuture<>();
-    private volatile String status = "waits for its release to resume";
 
     TrafficShiftRun(StepEnvironment host, TrafficShiftArgs args) {
-        this.host = host;
+        super(host);
+        status = "waits for its release to resume";
         this.args = args;
     }
 
@@ -31,8 +28,7 @@ final class TrafficShiftRun implements RunningTask {
     public CompletableFuture<StepOutcome> start() {
         Optional<EnclosingBatch> batch = host.batch();
         if (batch.isEmpty()) {
-            end(Status.REFUSED, "no release is running here: call it in the block of canaryBatch");
-            return outcome;
+            return finish(Status.REFUSED, "no release is running here: call it in the block of canaryBatch");
         }
         Optional<BuildMark> mark = host.buildMark();
         TrafficShift shift = new TrafficShift(
@@ -60,26 +56,17 @@ final class TrafficShiftRun implements RunningTask {
     private void answered(String answer, Throwable failure) {
         if (failure == null) {
             host.log("trafficShift: " + answer);
-            end(Status.SUCCESS, "");
+            finish(Status.SUCCESS, "");
         } else if (Causes.of(failure) instanceof Release.DetachedException) {
             // Either Jenkins is shutting down and starts this step again later, or the release step interrupts it.
             status = "waits for its release to resume";
         } else {
-            end(Status.FAILURE, Causes.words(Causes.of(failure)));
+            finish(Status.FAILURE, Causes.words(Causes.of(failure)));
         }
-    }
-
-    private void end(Status result, String message) {
-        outcome.complete(new StepOutcome(result, message, Map.of()));
     }
 
     @Override
     public void stop(String by) {
-        end(Status.ABORTED, "stopped by " + by);
-    }
-
-    @Override
-    public String status() {
-        return status;
+        finish(Status.ABORTED, "stopped by " + by);
     }
 }
