@@ -147,8 +147,8 @@ final class DoctorCommand implements Callable<Integer> {
             if (!(Causes.of(e) instanceof KubeException cause)) {
                 throw e;
             }
-            // its message names the cluster already
-            out.println("not ok  " + cause.getMessage().replaceFirst("^cluster ", ""));
+
+            out.println("not ok  " + cause.cluster() + ": " + cause.words());
             return cause.status() == 0 || cause.unreachable() ? ExitCodes.OPEN : ExitCodes.FAILED;
         }
         boolean good =

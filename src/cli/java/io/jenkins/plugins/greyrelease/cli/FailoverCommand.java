@@ -95,10 +95,9 @@ final class FailoverCommand implements Callable<Integer> {
         if (!BeginQuestion.asks(spec, clusters.confirms(), options.begin())) {
             return true;
         }
-        String question = "Move the apps of " + String.join(", ", args.from()) + " to " + String.join(", ", args.to())
-                + "? (--plan shows which)";
-        return new BatchCheck(new CheckOptions(), System.in, session.person())
-                .confirmed(args.terms().back() ? question.replace("Move", "Return") : question, this::print);
+        String question = (args.terms().back() ? "Return" : "Move") + " the apps of " + String.join(", ", args.from())
+                + " to " + String.join(", ", args.to()) + "? (--plan shows which)";
+        return new BatchCheck(new CheckOptions(), System.in, session.person()).confirmed(question, this::print);
     }
 
     /** Ctrl-C lets writes that are under way come to their end. */

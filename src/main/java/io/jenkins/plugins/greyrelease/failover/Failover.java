@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.runtime.SerialExecutor;
 import java.util.ArrayList;
@@ -270,10 +271,15 @@ public final class Failover {
             return written;
         }
         for (Move move : end.moves()) {
-            String text = terms.back()
-                    ? "returned from " + move.giver() + " to " + move.receiver()
-                    : "moved from " + move.giver() + " to " + move.receiver() + " with "
-                            + CountText.of(move.pods(), "pod");
+            Message text = terms.back()
+                    ? Message.of("deed.returned", "returned from {0} to {1}", move.giver(), move.receiver())
+                    : Message.of(
+                            "deed.moved",
+                            "moved from {0} to {1} with {2} {3}",
+                            move.giver(),
+                            move.receiver(),
+                            move.pods(),
+                            move.pods() == 1 ? "pod" : "pods");
             AppDeeds.Deed entry = new AppDeeds.Deed(scheduler.now(), hooks.by(), text);
             written = written.thenCompose(before -> AppDeeds.add(
                     cluster(move.receiver()), move.app().namespace(), move.app().app(), entry));

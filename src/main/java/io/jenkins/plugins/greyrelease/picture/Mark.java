@@ -1,6 +1,9 @@
 package io.jenkins.plugins.greyrelease.picture;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
+import io.jenkins.plugins.greyrelease.release.compat.StoredSentences;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -11,8 +14,31 @@ import java.util.Optional;
  * @param cluster where, or null for the whole fleet
  * @param kind what it was
  * @param text for people
+ * @param coded the same text as a message; null if it has no code, as in the timelines of earlier versions
  */
-public record Mark(Duration at, String cluster, Kind kind, String text) {
+public record Mark(
+        Duration at,
+        String cluster,
+        Kind kind,
+        String text,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Message coded) {
+
+    /** A mark with plain text. */
+    public Mark(Duration at, String cluster, Kind kind, String text) {
+        this(at, cluster, kind, text, null);
+    }
+
+    /** The text as a message. */
+    public Message message() {
+        return coded == null ? Message.plain(text) : coded;
+    }
+
+    /** The number of the batch, for a mark of kind {@link Kind#BATCH}. */
+    public Optional<String> batch() {
+        return coded == null
+                ? StoredSentences.batchNumber(text)
+                : Optional.of(coded.arg(0).text());
+    }
 
     /** What a mark speaks of. */
     public enum Kind {
@@ -61,12 +87,14 @@ public record Mark(Duration at, String cluster, Kind kind, String text) {
      * @param at when, from the drawing's zero
      */
     public static Optional<Mark> of(ReleaseEvent event, Duration at) {
+        Message line = event.message().map(text -> text.lines().findFirst().orElse(""));
         return kind(event.kind())
                 .map(kind -> new Mark(
                         at,
                         event.cluster().orElse(null),
                         kind,
-                        event.text().lines().findFirst().orElse("")));
+                        line.text(),
+                        line.code().isEmpty() ? null : line));
     }
 
     private static Optional<Kind> kind(ReleaseEvent.Kind kind) {

@@ -8,8 +8,6 @@ import j2html.tags.ContainerTag;
 import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The signs above a chart: batches in one lane, people and checks in the next, trouble in the third. */
@@ -20,8 +18,6 @@ public final class MarkLanes {
     private static final int WIDTH = 19;
 
     private static final int LETTER = 8;
-
-    private static final Pattern FIRST_NUMBER = Pattern.compile("\\d+");
 
     private final TimeAxis axis;
     private final List<Mark> marks;
@@ -45,10 +41,7 @@ public final class MarkLanes {
     /** One or two characters; the words are in the title and in the list of events. */
     static String sign(Mark mark) {
         return switch (mark.kind()) {
-            case BATCH -> {
-                Matcher number = FIRST_NUMBER.matcher(mark.text());
-                yield number.find() ? number.group() : "B";
-            }
+            case BATCH -> mark.batch().orElse("B");
             case RELEASE -> "▷";
             case APPROVAL -> "A";
             case CHECK -> "✓";

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.release;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -62,10 +63,15 @@ public interface Release {
      *
      * @param clusters where the batch is
      * @param batch counted from 1
-     * @param text in words
+     * @param message what happened
+     * @param outcome {@link #REQUESTED}, or the state of the approval
      * @param json an object with all of it: who, when, on what
      */
-    record ApprovalNote(List<String> clusters, int batch, String text, ObjectNode json) {
+    record ApprovalNote(List<String> clusters, int batch, Message message, String outcome, ObjectNode json) {
+
+        /** The outcome of a note that only asks for votes. */
+        public static final String REQUESTED = "requested";
+
         public ApprovalNote {
             clusters = List.copyOf(clusters);
         }

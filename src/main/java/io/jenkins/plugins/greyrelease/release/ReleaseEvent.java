@@ -1,7 +1,9 @@
 package io.jenkins.plugins.greyrelease.release;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Something that happened in a release.
@@ -10,9 +12,26 @@ import java.util.Optional;
  * @param kind what sort
  * @param cluster where; empty: in the release as a whole
  * @param batch counted from 1; 0 where it has no batch
- * @param text in words, whole
+ * @param message the complete message
+ * @param outcome of a release that has ended, a command or an approval; empty for other events
  */
-public record ReleaseEvent(Instant at, Kind kind, Optional<String> cluster, int batch, String text) {
+public record ReleaseEvent(
+        Instant at, Kind kind, Optional<String> cluster, int batch, Message message, String outcome) {
+
+    /** An event with plain text and no outcome. */
+    public ReleaseEvent(Instant at, Kind kind, Optional<String> cluster, int batch, String text) {
+        this(at, kind, cluster, batch, Message.plain(text), "");
+    }
+
+    /** The English text. */
+    public String text() {
+        return message.text();
+    }
+
+    /** The same event with a function applied to its texts. */
+    public ReleaseEvent map(UnaryOperator<String> change) {
+        return new ReleaseEvent(at, kind, cluster, batch, message.map(change), outcome);
+    }
 
     /** The sorts of events. */
     public enum Kind {

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.release;
 
 import io.jenkins.plugins.greyrelease.plan.Plan;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,6 +91,16 @@ public interface ReleaseHooks {
         record Rejected(String reason) implements Verdict {}
 
         /** Somebody stopped it: {@code onAbort} follows. */
-        record Aborted(String reason) implements Verdict {}
+        record Aborted(Message message) implements Verdict {
+
+            public Aborted(String reason) {
+                this(Message.plain(reason));
+            }
+
+            /** The reason in English. */
+            public String reason() {
+                return message.text();
+            }
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.release;
 
 import java.util.List;
+import java.util.Locale;
 
 /**
  * How a release ended.
@@ -14,8 +15,6 @@ import java.util.List;
  */
 public record ReleaseResult(
         String release, Outcome outcome, String image, String planHash, List<ClusterResult> clusters, String reason) {
-    /** The start of the reason if every cluster already ran the requested version. */
-    public static final String NOTHING_TO_RELEASE = "nothing to release";
 
     public ReleaseResult {
         clusters = List.copyOf(clusters);
@@ -39,7 +38,12 @@ public record ReleaseResult(
         /** Preflight refused; nothing was changed. */
         REFUSED,
         /** This process stopped driving it before it had ended; run it again to go on. */
-        OPEN
+        OPEN;
+
+        /** As the record has it, such as {@code rolled-back}. */
+        public String id() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
     /** The end in one cluster. */

@@ -57,6 +57,6 @@ public final class CheckMessages {
 
     /** The event with the message of the last failed check, for the log of the run. */
     public ReleaseEvent restored(ReleaseEvent event) {
-        return new ReleaseEvent(event.at(), event.kind(), event.cluster(), event.batch(), restored(event.text()));
+        return event.map(this::restored);
     }
 }

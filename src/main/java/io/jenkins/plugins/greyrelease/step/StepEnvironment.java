@@ -15,6 +15,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseOrigin;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.util.List;
@@ -70,8 +71,7 @@ public interface StepEnvironment {
 
     /** The run or person behind the step, as shown to others. */
     default String by() {
-        RunRef run = run();
-        return "run " + run.id() + (run.url().isEmpty() ? "" : " (" + run.url() + ")");
+        return ReleaseOrigin.ofRun(run().id(), run().url());
     }
 
     /** Clock and executor. */

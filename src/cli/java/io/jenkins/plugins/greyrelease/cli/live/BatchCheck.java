@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.cli.option.TerminalAnswer;
 import io.jenkins.plugins.greyrelease.cli.option.TypedLines;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -126,7 +127,8 @@ public final class BatchCheck {
             vote.ifPresent(note -> note.answered(yes));
         }
         if (!yes) {
-            return new Verdict.Aborted(person + " said no after " + label);
+            return new Verdict.Aborted(
+                    Message.of("event.said-no", "{0} said no after {1}", Message.actor(person), label));
         }
         return command == null ? new Verdict.Unchecked(person + " said yes") : new Verdict.Passed();
     }

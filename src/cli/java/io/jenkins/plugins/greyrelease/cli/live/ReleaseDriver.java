@@ -117,10 +117,9 @@ public final class ReleaseDriver {
                 silent.remove(cluster);
             }
         });
-        aborted |= event.kind() == Kind.ASKED
-                && CommandAnswer.carriedOut(event.text())
-                        .filter(order -> order.command() == Release.Command.ABORT)
-                        .isPresent();
+        aborted |= CommandAnswer.carriedOut(event)
+                .filter(order -> order.command() == Release.Command.ABORT)
+                .isPresent();
         if (event.kind() == Kind.PAUSED) {
             host.log("from another terminal: grey resume, next, promote, rollback or abort; Ctrl-C leaves it as it is");
         }
@@ -165,9 +164,12 @@ public final class ReleaseDriver {
         if (host.verbose() || all.size() <= NAMED) {
             return all;
         }
-        Map<String, List<String>> alike = all.stream()
+        Map<String, List<String>> alike = clusters.stream()
+                .map(each -> (Map<?, ?>) each)
                 .collect(Collectors.groupingBy(
-                        line -> line.replaceFirst("^[^:]+: ", ""), LinkedHashMap::new, Collectors.toList()));
+                        each -> ending(each, image),
+                        LinkedHashMap::new,
+                        Collectors.mapping(each -> line(each, image), Collectors.toList())));
         return alike.entrySet().stream()
                 .map(each -> each.getValue().size() == 1
                         ? each.getValue().get(0)
@@ -175,15 +177,18 @@ public final class ReleaseDriver {
                 .toList();
     }
 
-    /** The new version has its name: after a rollback to an earlier release it is the older one. */
     private static String line(Map<?, ?> cluster, String image) {
+        return cluster.get("cluster") + ": " + ending(cluster, image);
+    }
+
+    /** The new version has its name: after a rollback to an earlier release it is the older one. */
+    private static String ending(Map<?, ?> cluster, String image) {
         Object reason = cluster.get("reason");
         Object ended = cluster.get("ended");
         // where the release has not ended, pods of both versions may serve
         String pods = OPEN.contains(ended) ? "" : ", " + cluster.get("pods") + " pods";
         String runs = "new".equals(ended) && !image.isBlank() ? " of " + ImageNames.shown(List.of(image)) : "";
-        return cluster.get("cluster") + ": " + ended + pods + runs
-                + (String.valueOf(reason).isEmpty() ? "" : ": " + reason);
+        return ended + pods + runs + (String.valueOf(reason).isEmpty() ? "" : ": " + reason);
     }
 
     /**

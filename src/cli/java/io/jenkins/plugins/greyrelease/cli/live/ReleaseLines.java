@@ -2,8 +2,9 @@ package io.jenkins.plugins.greyrelease.cli.live;
 
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
-import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
+import io.jenkins.plugins.greyrelease.release.state.CommandAnswer;
 import io.jenkins.plugins.greyrelease.runtime.LocalTimes;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
 
 /**
  * The log of a release for people: a line for each batch with its check, and no single writes. A line waits for what
@@ -27,11 +27,6 @@ public final class ReleaseLines {
     /** They go on with the line of their cluster. */
     private static final Set<Kind> FOLLOW =
             EnumSet.of(Kind.CHECK_PASSED, Kind.UNCHECKED, Kind.SOAKING, Kind.CLUSTER_DONE);
-
-    private static final String REFUSED = "refused: ";
-
-    private static final Pattern COMMAND =
-            Pattern.compile("^" + ReleaseRecord.ASKED + "([a-z-]+)\\.[a-z0-9]+\\.(\\S+): ");
 
     /** Until a person should see that a batch takes its time. */
     private static final Duration SLOW = Duration.ofMinutes(2);
@@ -112,9 +107,15 @@ public final class ReleaseLines {
 
     /** The record keeps a command as its label has it: {@code pause.x7f2k.alice}. */
     private static String words(ReleaseEvent event) {
-        String text = event.kind() == Kind.ENDED && event.text().startsWith(REFUSED)
-                ? REFUSED + AlikeProblems.joined(event.text().substring(REFUSED.length()))
-                : COMMAND.matcher(event.text()).replaceFirst("$2 asked for '$1': ");
+        Message message = event.message();
+        String[] label = message.arg(0).text().split("\\.", 3);
+        String text = message.text();
+        if (message.code().equals("event.refused")) {
+            text = text.replace(
+                    message.arg(0).text(), AlikeProblems.joined(message.arg(0).text()));
+        } else if (message.code().equals(CommandAnswer.CODE) && label.length == 3) {
+            text = label[2] + " asked for '" + label[0] + "': " + message.arg(1);
+        }
         return LocalTimes.in(ZoneId.systemDefault(), text);
     }
 

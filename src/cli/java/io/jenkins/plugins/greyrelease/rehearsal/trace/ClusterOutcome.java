@@ -26,8 +26,8 @@ public record ClusterOutcome(
         RELEASED("released"),
         ROLLED_BACK("back on the old version"),
         UNCHANGED("unchanged"),
-        PAUSED("paused, open"),
-        UNREACHABLE("unreachable, open"),
+        PAUSED("paused"),
+        UNREACHABLE("unreachable"),
         FAILED("failed");
 
         private final String title;
@@ -38,6 +38,11 @@ public record ClusterOutcome(
 
         /** The result for people. */
         public String title() {
+            return open() ? title + ", open" : title;
+        }
+
+        /** The result without the remark that it is open. */
+        public String state() {
             return title;
         }
 

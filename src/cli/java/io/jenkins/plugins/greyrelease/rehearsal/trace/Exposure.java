@@ -50,7 +50,7 @@ record Exposure(String batch, String cluster, int newReady, int ready, double sh
         }
         String where = batch.get().cluster() == null ? "" : " in " + batch.get().cluster();
         return Optional.of(new Exposure(
-                name(batch.get().text()) + where,
+                "Batch " + batch.get().batch().orElse("") + where,
                 worst.cluster(),
                 worst.newReady(),
                 worst.ready(),
@@ -96,12 +96,6 @@ record Exposure(String batch, String cluster, int newReady, int ready, double sh
         List<PodSample> all = new ArrayList<>(first.values());
         all.addAll(later);
         return all;
-    }
-
-    /** {@code batch 2: canary to 5 of 10 pods} is called {@code Batch 2}. */
-    private static String name(String text) {
-        String name = text.replaceFirst(":.*", "");
-        return Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
 
     private static double fleetShare(List<PodSample> samples, String app) {

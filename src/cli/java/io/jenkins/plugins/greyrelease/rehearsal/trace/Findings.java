@@ -56,15 +56,14 @@ public final class Findings {
                 all.add(new Finding(
                         Weight.PROBLEM,
                         outcome.app() + " in " + outcome.cluster() + " is left "
-                                + outcome.result().title().replace(", open", "") + "; somebody has to end it"
+                                + outcome.result().state() + "; somebody has to end it"
                                 + (outcome.remark().isEmpty() ? "." : ": " + sentence(outcome.remark()))));
             }
         }
     }
 
     private static String atMost(double share) {
-        String percent = percent(share);
-        return percent.startsWith("less") ? percent : "at most " + percent;
+        return share > 0 && share * 100 < 1 ? percent(share) : "at most " + percent(share);
     }
 
     private static void caught(Trace trace, List<Finding> all) {

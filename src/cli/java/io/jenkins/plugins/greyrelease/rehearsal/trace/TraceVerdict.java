@@ -160,8 +160,7 @@ public enum TraceVerdict {
     private static String open(Trace trace) {
         return trace.outcomes().stream()
                 .filter(outcome -> outcome.result().open())
-                .map(outcome ->
-                        outcome.cluster() + " is " + outcome.result().title().replace(", open", ""))
+                .map(outcome -> outcome.cluster() + " is " + outcome.result().state())
                 .distinct()
                 .collect(Collectors.collectingAndThen(Collectors.toList(), Enumerations::words));
     }

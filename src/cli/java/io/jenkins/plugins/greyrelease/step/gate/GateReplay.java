@@ -39,8 +39,7 @@ public record GateReplay(String verdict, String leads, String words, Duration af
                 .thenApply(verdict -> new GateReplay(
                         verdict.name(),
                         verdict.leads().words(),
-                        verdict.why() + " ("
-                                + RequestCounts.figures(watch.sums().get(0)) + ")",
+                        verdict.describe(RequestCounts.figures(watch.sums().get(0))),
                         past.elapsed(),
                         watch.sums().get(0)));
     }

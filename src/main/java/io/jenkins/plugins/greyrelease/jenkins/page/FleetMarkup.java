@@ -21,22 +21,18 @@ import io.jenkins.plugins.greyrelease.release.overview.FleetVersions.AppVersions
 import io.jenkins.plugins.greyrelease.release.overview.FleetVersions.Version;
 import io.jenkins.plugins.greyrelease.release.overview.PastRelease;
 import io.jenkins.plugins.greyrelease.release.overview.ReleaseHistory.AppDeed;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseOrigin;
 import j2html.tags.ContainerTag;
 import j2html.tags.DomContent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Versions in service, past releases and what else was done to apps, as the clusters tell them. */
 final class FleetMarkup {
     /** Older ones are in {@code grey history}. */
     private static final int MOST = 200;
-
-    /** As a release notes the run that asked for it. */
-    private static final Pattern RUN = Pattern.compile("run (\\S.*) \\((https?://\\S+)\\)");
 
     private final PageReader reader;
 
@@ -169,10 +165,12 @@ final class FleetMarkup {
 
     /** When it began and who asked for it: a link to the run, if it was one. */
     private ContainerTag<?> began(Instant at, String by) {
-        Matcher run = RUN.matcher(by);
+
         return td(
                 div(reader.moment(at)).withClass("grey-nowrap"),
-                div(run.matches() ? a(run.group(1)).withHref(run.group(2)) : span(by))
+                div(ReleaseOrigin.link(by)
+                                .<DomContent>map(run -> a(run.getKey()).withHref(run.getValue()))
+                                .orElse(span(by)))
                         .withClass("grey-muted")
                         .attr("translate", "no"));
     }

@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Patch;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -124,9 +125,19 @@ public sealed interface RolloutAction {
      *
      * @param end what was reached; {@link RolloutGoal.Back} may be answered with {@code NEW} where the hand-over had
      *     begun, and {@link RolloutGoal.Grow} with {@code OLD} where the cluster was already rolling back
-     * @param what in words
+     * @param message what was reached, for the log
      */
-    record Reached(End end, String what) implements RolloutAction {}
+    record Reached(End end, Message message) implements RolloutAction {
+
+        public Reached(End end, String what) {
+            this(end, Message.plain(what));
+        }
+
+        /** The message in English. */
+        public String what() {
+            return message.text();
+        }
+    }
 
     /** What a cluster has reached. */
     enum End {

@@ -15,6 +15,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -62,8 +63,12 @@ final class LockDecision {
         if (isNew) {
             return Optional.of(new Reached(
                     End.NEW,
-                    view.terms().app()
-                            + (view.terms().revert() ? " runs the old version again" : " runs the new version")));
+                    view.terms().revert()
+                            ? Message.plain(view.terms().app() + " runs the old version again")
+                            : Message.of(
+                                    "event.runs-new",
+                                    "{0} runs the new version",
+                                    view.terms().app())));
         }
         if (view.fresh().sets().stream().anyMatch(set -> Workloads.owns(view.stable(), set))) {
             return Optional.of(new Reached(

@@ -16,6 +16,7 @@ import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseBeginning;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.template.ConfigReferences;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -56,8 +57,16 @@ final class ClusterTurns {
         if (goal instanceof RolloutGoal.Grow grow && !reverts) {
             boolean begins = !(rollout.goal() instanceof RolloutGoal.Grow before) || before.batch() != grow.batch();
             if (begins && standing.reached() < grow.batch()) {
-                String to = "canary to " + grow.canary() + " of " + standing.desired() + " pods";
-                publisher.say(Kind.BATCH_STARTED, cluster, grow.batch(), "batch " + grow.batch() + ": " + to);
+                publisher.say(
+                        Kind.BATCH_STARTED,
+                        cluster,
+                        grow.batch(),
+                        Message.of(
+                                "release.batch-started",
+                                "batch {0}: canary to {1} of {2} pods",
+                                grow.batch(),
+                                grow.canary(),
+                                standing.desired()));
             }
         }
     }

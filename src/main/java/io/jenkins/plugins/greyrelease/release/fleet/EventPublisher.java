@@ -7,12 +7,13 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
+import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.state.CommandAnswer;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseBeginning;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
-import io.jenkins.plugins.greyrelease.release.state.RollbackTexts;
 import io.jenkins.plugins.greyrelease.release.version.RolledBackVersion;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -79,7 +80,12 @@ final class EventPublisher {
 
     /** Publishes an event of the release as a whole. */
     void say(Kind kind, String text) {
-        ReleaseEvent event = new ReleaseEvent(scheduler.now(), kind, Optional.empty(), 0, text);
+        say(kind, Message.plain(text));
+    }
+
+    /** Publishes an event of the release as a whole. */
+    void say(Kind kind, Message message) {
+        ReleaseEvent event = new ReleaseEvent(scheduler.now(), kind, Optional.empty(), 0, message, "");
         tell(event);
         records.values().forEach(record -> record.note(release, event));
     }
@@ -87,14 +93,22 @@ final class EventPublisher {
     /**
      * Publishes the end of the release.
      *
+     * @param reason the reason of the result
      * @param takenBack what the record of a cluster keeps about a version that was rolled back there
      */
-    void end(ReleaseResult result, Function<String, Optional<ObjectNode>> takenBack) {
-        String outcome = isRollback
-                ? RollbackTexts.word(result.outcome())
-                : result.outcome().name();
-        String text = "release " + result.release() + ": " + outcome + ReleaseReports.suffix(result.reason());
-        ReleaseEvent event = new ReleaseEvent(scheduler.now(), Kind.ENDED, Optional.empty(), 0, text);
+    void end(ReleaseResult result, Message reason, Function<String, Optional<ObjectNode>> takenBack) {
+        // "RELEASED" would read as if a requested rollback had failed
+        Object word = isRollback && result.outcome() == Outcome.RELEASED ? "RESTORED" : result.outcome();
+        Message message = reason.text().isEmpty()
+                ? Message.of("event.ended-without-reason", "release {0}: {1}", result.release(), word)
+                : Message.of("event.ended", "release {0}: {1}: {2}", result.release(), word, reason);
+        ReleaseEvent event = new ReleaseEvent(
+                scheduler.now(),
+                Kind.ENDED,
+                Optional.empty(),
+                0,
+                message,
+                result.outcome().id());
         tell(event);
         records.forEach(
                 (cluster, record) -> record.note(release, event, RolledBackVersion.KEY, takenBack.apply(cluster)));
@@ -102,8 +116,15 @@ final class EventPublisher {
 
     /** Publishes an event in one cluster; batch 0: none. */
     void say(Kind kind, String cluster, int batch, String text) {
-        String shown = isRollback && kind == Kind.CLUSTER_DONE ? RollbackTexts.clusterDone(text) : text;
-        ReleaseEvent event = new ReleaseEvent(scheduler.now(), kind, Optional.of(cluster), batch, shown);
+        say(kind, cluster, batch, Message.plain(text));
+    }
+
+    /** Publishes an event in one cluster; batch 0: none. */
+    void say(Kind kind, String cluster, int batch, Message message) {
+        Message shown = isRollback && message.code().equals("event.runs-new")
+                ? Message.of("event.runs-restored", "{0} runs the restored version", message.arg(0))
+                : message;
+        ReleaseEvent event = new ReleaseEvent(scheduler.now(), kind, Optional.of(cluster), batch, shown, "");
         if (TOLD_VOTERS.contains(kind)) {
             List<ReleaseEvent> all = new ArrayList<>(soFar);
             all.add(event);
@@ -144,8 +165,8 @@ final class EventPublisher {
 
     /** Publishes the answer to a command that another process wrote as a label. */
     void answered(String cluster, String label, CommandAnswer answer) {
-        String text = ReleaseRecord.ASKED + label + ": " + answer.words();
-        ReleaseEvent event = new ReleaseEvent(scheduler.now(), Kind.ASKED, Optional.of(cluster), 0, text);
+        ReleaseEvent event = new ReleaseEvent(
+                scheduler.now(), Kind.ASKED, Optional.of(cluster), 0, answer.message(label), answer.outcome());
         tell(event);
         if (records.containsKey(cluster)) {
             records.get(cluster).note(release, event, CommandAnswer.KEY, Optional.of(answer.json()));
@@ -160,8 +181,8 @@ final class EventPublisher {
     /** Publishes a vote on a batch. Only clusters in which the release has begun note it. */
     void approval(Release.ApprovalNote note) {
         note.clusters().stream().filter(records::containsKey).forEach(cluster -> {
-            ReleaseEvent event =
-                    new ReleaseEvent(scheduler.now(), Kind.APPROVAL, Optional.of(cluster), note.batch(), note.text());
+            ReleaseEvent event = new ReleaseEvent(
+                    scheduler.now(), Kind.APPROVAL, Optional.of(cluster), note.batch(), note.message(), note.outcome());
             hooks.event(event);
             records.get(cluster).note(release, event, Optional.of(note.json()));
         });
@@ -173,18 +194,22 @@ final class EventPublisher {
     }
 
     /** In words: who stopped the release, when, and what {@code onAbort} is. */
-    String stopped(String who, ReleaseSpec spec) {
-        return who + " at " + scheduler.now().truncatedTo(ChronoUnit.SECONDS) + "; onAbort is "
-                + ReleaseCommands.word(spec.failures().onAbort());
+    Message stopped(Message who, ReleaseSpec spec) {
+        return Message.of(
+                "release.aborted-at",
+                "{0} at {1}; onAbort is {2}",
+                who,
+                scheduler.now().truncatedTo(ChronoUnit.SECONDS),
+                ReleaseCommands.word(spec.failures().onAbort()));
     }
 
     /** The reason of a verdict that is not good. */
-    String against(ReleaseHooks.Verdict verdict, ReleaseSpec spec) {
+    Message against(ReleaseHooks.Verdict verdict, ReleaseSpec spec) {
         if (verdict instanceof ReleaseHooks.Verdict.Rejected no) {
             log.leaveOut(no.reason());
-            return no.reason();
+            return Message.plain(no.reason());
         }
-        return stopped(((ReleaseHooks.Verdict.Aborted) verdict).reason(), spec);
+        return stopped(((ReleaseHooks.Verdict.Aborted) verdict).message(), spec);
     }
 
     /** Completes when all records are written, or given up. */

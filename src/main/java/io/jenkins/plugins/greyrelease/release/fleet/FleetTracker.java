@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.release.fleet;
 
 import io.jenkins.plugins.greyrelease.plan.Wave;
+import io.jenkins.plugins.greyrelease.release.Release.Command;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
@@ -15,7 +16,9 @@ import io.jenkins.plugins.greyrelease.release.decide.FleetState.Intent;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
 import io.jenkins.plugins.greyrelease.release.decide.WaveGroup;
+import io.jenkins.plugins.greyrelease.release.state.CommandLabel;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,7 +33,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * <p>Threads: everything happens on the release's own executor; getters may be called on any thread.
  */
 final class FleetTracker {
-    static final String CHOICES = "Resume to go on, promote now, or roll back now";
 
     private final ReleaseSpec spec;
     private final EventPublisher publisher;
@@ -40,7 +42,7 @@ final class FleetTracker {
     private final Map<String, RolloutGoal.Grow> reachedGoals = new HashMap<>();
     private volatile FleetState state;
     private volatile String pausedFor = "";
-    private volatile String reason = "";
+    private volatile Message reason = Message.NONE;
     private boolean leaving;
 
     FleetTracker(FleetState state, ReleaseSpec spec, EventPublisher publisher, Map<String, ClusterRollout> rollouts) {
@@ -60,8 +62,18 @@ final class FleetTracker {
     }
 
     /** Why the release rolls back, was stopped or is paused; empty if it simply goes on. */
-    String reason() {
+    Message reason() {
         return reason;
+    }
+
+    /** The message of a pause, with the commands that end it. */
+    static Message paused(Object why) {
+        return Message.of("release.paused", "{0}. Resume to go on, promote now, or roll back now", why);
+    }
+
+    /** The message of the rollback. */
+    Message rollsBack() {
+        return Message.of("release.rolls-back", "rolls back in all clusters: {0}", reason);
     }
 
     /** Why the release is paused, in words; empty if it is not. */
@@ -119,29 +131,32 @@ final class FleetTracker {
     }
 
     /** Pauses the release. */
-    void pause(PauseReason pause, String why) {
-        pausedFor = why;
+    void pause(PauseReason pause, Message why) {
+        pausedFor = why.text();
         still.clear();
         state = state.paused(pause);
-        publisher.say(Kind.PAUSED, why + ". " + CHOICES);
+        publisher.say(Kind.PAUSED, paused(why));
     }
 
     /** Publishes what an earlier process left: a pause or a rollback. */
-    void begin(String whyBack) {
+    void begin(Message whyBack) {
         if (state.paused()) {
-            publisher.say(Kind.PAUSED, "it was " + pausedFor + " and still is. " + CHOICES);
+            Message why = state.pause().map(PauseReason::message).orElse(Message.NONE);
+            publisher.say(Kind.PAUSED, paused(Message.of("event.still-paused", "it was {0} and still is", why)));
         } else if (state.intent() == Intent.BACK) {
             reason = whyBack;
-            publisher.say(Kind.ROLLING_BACK, "rolls back in all clusters: " + reason);
+            publisher.say(Kind.ROLLING_BACK, rollsBack());
         }
     }
 
     /** The run ends, the release stays where it is. */
     void leave(String by) {
         leaving = true;
-        reason = "stopped by " + by;
+        reason = CommandLabel.rollbackReason(Command.ABORT, by);
         if (!state.paused()) {
-            pause(new PauseReason(PauseReason.Cause.ABORT, by), reason + ", and left where it is");
+            pause(
+                    new PauseReason(PauseReason.Cause.ABORT, by),
+                    Message.of("release.left", "{0}, and left where it is", reason));
         }
     }
 
@@ -150,7 +165,11 @@ final class FleetTracker {
         pausedFor = "";
         state = state.with(Intent.PROMOTE);
         publisher.say(
-                Kind.PROMOTING, "promoted by " + by + ": all clusters go to the new version without further checks");
+                Kind.PROMOTING,
+                Message.of(
+                        "event.promoted",
+                        "promoted by {0}: all clusters go to the new version without further checks",
+                        Message.actor(by)));
         rollouts.values().forEach(ClusterRollout::retry);
     }
 
@@ -159,12 +178,12 @@ final class FleetTracker {
         pausedFor = "";
         state = state.resumed();
         trouble.clear();
-        publisher.say(Kind.RESUMED, "resumed by " + by);
+        publisher.say(Kind.RESUMED, Message.of("event.resumed", "resumed by {0}", Message.actor(by)));
         rollouts.values().forEach(ClusterRollout::retry);
     }
 
     /** Rolls back in all clusters. */
-    void back(String why) {
+    void back(Message why) {
         reason = why;
         turn(state.with(Intent.BACK));
     }
@@ -176,13 +195,13 @@ final class FleetTracker {
     void toldToReturn(String cluster) {
         state = state.with(state.standing(cluster).toldToReturn());
         if (state.intent() != Intent.BACK) {
-            back("the process before this one had begun to roll back");
+            back(Message.plain("the process before this one had begun to roll back"));
         }
     }
 
     /** Stops it as {@code onAbort} says. */
     void abort(String by) {
-        reason = publisher.stopped("stopped by " + by, spec);
+        reason = publisher.stopped(CommandLabel.rollbackReason(Command.ABORT, by), spec);
         String where = rollouts.keySet().iterator().next();
         for (RolloutProgress standing : state.standings().values()) {
             where = standing.exposed() ? standing.cluster() : where;
@@ -192,20 +211,20 @@ final class FleetTracker {
 
     /** Another process drives the release: this one leaves it alone. */
     void overtaken(String why) {
-        reason = why;
+        reason = Message.plain(why);
     }
 
     /** Sets a new state, and publishes a pause or rollback that begins with it. */
     private void turn(FleetState next) {
         boolean turned = next.intent() == Intent.BACK && state.intent() != Intent.BACK;
         if (next.paused() && !state.paused()) {
-            pausedFor = reason;
+            pausedFor = reason.text();
             still.clear();
-            publisher.say(Kind.PAUSED, reason + ". " + CHOICES);
+            publisher.say(Kind.PAUSED, paused(reason));
         }
         state = next;
         if (turned) {
-            publisher.say(Kind.ROLLING_BACK, "rolls back in all clusters: " + reason);
+            publisher.say(Kind.ROLLING_BACK, rollsBack());
             for (ClusterRollout rollout : rollouts.values()) {
                 if (rollout.place().already()) {
                     // The new version ran here before: this release has nothing to roll back.
@@ -246,7 +265,7 @@ final class FleetTracker {
             if (state.intent() == Intent.BACK) {
                 publisher.say(Kind.PAUSED, cluster, 0, failed.why());
             } else {
-                reason = "cluster " + cluster + ": " + failed.why();
+                reason = Message.of("release.in-cluster", "cluster {0}: {1}", cluster, failed.why());
                 publisher.say(Kind.CHECK_FAILED, cluster, batch(settled.goal()), failed.why());
                 turn(FleetDecision.failed(state, cluster, spec.failures().onFailure()));
             }
@@ -267,7 +286,7 @@ final class FleetTracker {
                     reachedGoals.put(cluster, grow);
                 }
                 if (!again) {
-                    publisher.say(Kind.BATCH_REACHED, cluster, batch(goal), reached.what());
+                    publisher.say(Kind.BATCH_REACHED, cluster, batch(goal), reached.message());
                 }
                 state = state.with(rollout.reverts() ? standing.at(Stage.REGROWN) : standing.reached(batch(goal)));
             }
@@ -275,12 +294,12 @@ final class FleetTracker {
             // the reconciler that lost contact was replaced before it could report that the cluster answers again
             case CLAIMED -> state = state.with(standing.at(Stage.CLAIMED).answering(true));
             case RETURNED -> state = rollout.reverts() ? state.with(standing.at(Stage.RETURNED)) : state;
-            case NEW -> ended(rollout, rollout.reverts() ? Stage.OLD : Stage.NEW, reached.what());
-            case OLD -> ended(rollout, rollout.reverts() ? Stage.NEW : Stage.OLD, reached.what());
+            case NEW -> ended(rollout, rollout.reverts() ? Stage.OLD : Stage.NEW, reached.message());
+            case OLD -> ended(rollout, rollout.reverts() ? Stage.NEW : Stage.OLD, reached.message());
         }
     }
 
-    private void ended(ClusterRollout rollout, Stage stage, String what) {
+    private void ended(ClusterRollout rollout, Stage stage, Message what) {
         String cluster = rollout.place().name();
         if (state.standing(cluster).stage() != stage) {
             Kind kind = stage == Stage.NEW ? Kind.CLUSTER_DONE : Kind.ROLLED_BACK;
@@ -311,9 +330,9 @@ final class FleetTracker {
         }
         if (verdict.good()) {
             boolean checked = !(verdict instanceof Verdict.Unchecked);
-            String what = verdict instanceof Verdict.Unchecked none
-                    ? "batch " + wave.batch() + " was not checked: " + none.why()
-                    : "check of batch " + wave.batch() + " passed";
+            Message what = verdict instanceof Verdict.Unchecked none
+                    ? Message.plain("batch " + wave.batch() + " was not checked: " + none.why())
+                    : Message.of("event.check-passed", "check of batch {0} passed", wave.batch());
             wave.targets()
                     .forEach(target -> publisher.say(
                             checked ? Kind.CHECK_PASSED : Kind.UNCHECKED, target.cluster(), wave.batch(), what));
@@ -323,10 +342,17 @@ final class FleetTracker {
             return;
         }
         boolean aborted = verdict instanceof Verdict.Aborted;
-        String why = publisher.against(verdict, spec);
+        Message why = publisher.against(verdict, spec);
         wave.targets().forEach(target -> publisher.say(Kind.CHECK_FAILED, target.cluster(), wave.batch(), why));
-        reason = "check of batch " + wave.batch() + " in " + where + (aborted ? " was stopped" : " failed")
-                + ReleaseReports.suffix(why);
+        if (aborted) {
+            reason = Message.of(
+                    "release.check-stopped", "check of batch {0} in {1} was stopped: {2}", wave.batch(), where, why);
+        } else if (why.text().isEmpty()) {
+            reason = Message.plain("check of batch " + wave.batch() + " in " + where + " failed");
+        } else {
+            reason = Message.of(
+                    "release.check-failed", "check of batch {0} in {1} failed: {2}", wave.batch(), where, why);
+        }
         turn(FleetDecision.failed(
                 state,
                 where,

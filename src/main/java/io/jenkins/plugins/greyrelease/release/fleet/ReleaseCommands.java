@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.release.decide.WaveGroup;
 import io.jenkins.plugins.greyrelease.release.state.CommandAnswer;
 import io.jenkins.plugins.greyrelease.release.state.CommandLabel;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -103,7 +104,9 @@ final class ReleaseCommands {
         if (tracker.state().paused()) {
             return name + " is paused already: " + tracker.pausedFor();
         }
-        tracker.pause(new PauseReason(PauseReason.Cause.PERSON, by), "paused by " + by);
+        tracker.pause(
+                new PauseReason(PauseReason.Cause.PERSON, by),
+                Message.of("release.paused-by", "paused by {0}", Message.actor(by)));
         boolean promoting = tracker.state().standings().values().stream().anyMatch(s -> s.stage() == Stage.PROMOTING);
         return name + " is paused, also when this process ends; capacity is kept"
                 + (promoting ? ", and a hand-over that has begun is finished" : "")
@@ -161,7 +164,7 @@ final class ReleaseCommands {
         if (goesBack()) {
             return name + " rolls back already: " + tracker.reason();
         }
-        tracker.back("rolled back by " + by);
+        tracker.back(CommandLabel.rollbackReason(Command.ROLL_BACK_NOW, by));
         return name
                 + " rolls back in every cluster that it has changed; a hand-over that has begun is finished first, then"
                 + " that cluster rolls back too";

@@ -30,6 +30,7 @@ import io.jenkins.plugins.greyrelease.release.preflight.TemplateChanges;
 import io.jenkins.plugins.greyrelease.release.state.ExcludedCluster;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.SerialExecutor;
 import java.util.Collection;
 import java.util.HashSet;
@@ -55,7 +56,7 @@ final class ReleaseLifecycle implements Release {
     private final ReleaseOpener opener;
     private IfBusyChoice opening = IfBusyChoice.REFUSE;
     /** Why the release rolls back; kept for when it is opened again. */
-    private String reason = "";
+    private Message reason = Message.NONE;
     /** Commands that leave clusters out and for which the release was opened again already. */
     private final Set<String> leavings = new HashSet<>();
 
@@ -334,7 +335,7 @@ final class ReleaseLifecycle implements Release {
         private void anew(Kind kind, String why) {
             publisher.say(kind, why);
             RunningRelease before = running;
-            reason = before.result(Outcome.OPEN, "").reason();
+            reason = before.reason();
             running = null;
             before.makeWay();
             publisher.anew();
@@ -351,7 +352,11 @@ final class ReleaseLifecycle implements Release {
             result.complete(running.result(outcome, reason));
             return;
         }
-        publisher.say(Kind.ENDED, (outcome == Outcome.OPEN ? "left open: " : "refused: ") + reason);
+        publisher.say(
+                Kind.ENDED,
+                outcome == Outcome.OPEN
+                        ? Message.of("event.left-open", "left open: {0}", reason)
+                        : Message.of("event.refused", "refused: {0}", reason));
         result.complete(opener.withAbandoned(new ReleaseResult(
                 id,
                 outcome,

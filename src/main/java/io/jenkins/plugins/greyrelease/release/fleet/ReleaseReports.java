@@ -69,9 +69,7 @@ final class ReleaseReports {
         if (!rollouts.values().stream().allMatch(s -> s.place().already())) {
             return "";
         }
-        return nothing.isEmpty()
-                ? ReleaseResult.NOTHING_TO_RELEASE + ": the new version ran already in every cluster"
-                : nothing;
+        return nothing.isEmpty() ? "nothing to release: the new version ran already in every cluster" : nothing;
     }
 
     /** What the record of each cluster keeps about a version that was rolled back there. */

@@ -20,6 +20,7 @@ import io.jenkins.plugins.greyrelease.release.decide.FleetState.Intent;
 import io.jenkins.plugins.greyrelease.release.decide.RemainingChecks;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.preflight.ReleaseStart;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +114,11 @@ final class RunningRelease {
         return StatusReports.of(release, tracker, rollouts);
     }
 
+    /** See {@link FleetTracker#reason}. */
+    Message reason() {
+        return tracker.reason();
+    }
+
     /** Stops driving the release; writes nothing more. */
     void detach() {
         closed = true;
@@ -175,7 +181,7 @@ final class RunningRelease {
                 outcome,
                 tracker,
                 rollouts,
-                outcome == Outcome.RELEASED || !why.isEmpty() ? why : tracker.reason());
+                outcome == Outcome.RELEASED || !why.isEmpty() ? why : reason().text());
     }
 
     private void heard(String cluster, RolloutEvent news) {
@@ -376,10 +382,11 @@ final class RunningRelease {
                 new ReleaseCommands.Refused("release " + release + " has ended meanwhile: " + outcome));
         soaks.cancel();
         checks.cancel();
-        ReleaseResult result = result(
-                outcome,
-                outcome == Outcome.RELEASED ? ReleaseReports.released(rollouts, open.nothing()) : tracker.reason());
-        parts.publisher().end(result, ReleaseReports.takenBack(result.outcome(), spec, rollouts));
+        Message reason = outcome == Outcome.RELEASED
+                ? Message.plain(ReleaseReports.released(rollouts, open.nothing()))
+                : reason();
+        ReleaseResult result = result(outcome, reason.text());
+        parts.publisher().end(result, reason, ReleaseReports.takenBack(result.outcome(), spec, rollouts));
         parts.publisher().flush().whenComplete((done, failure) -> parts.serial().execute(() -> {
             CompletableFuture<?>[] ends =
                     rollouts.values().stream().map(ClusterRollout::end).toArray(CompletableFuture<?>[]::new);

@@ -93,9 +93,12 @@ final class StatusReports {
 
     private static String words(Course course, FleetTracker tracker, FleetState state) {
         return switch (course) {
-            case PAUSED -> tracker.pausedFor() + ". " + FleetTracker.CHOICES;
+            case PAUSED -> FleetTracker.paused(tracker.pausedFor()).text();
             case PROMOTING -> "all clusters go to the new version without further checks";
-            case BACK -> "rolls back in all clusters" + ReleaseReports.suffix(tracker.reason());
+            case BACK ->
+                tracker.reason().text().isEmpty()
+                        ? "rolls back in all clusters"
+                        : tracker.rollsBack().text();
             default -> tracker.troubled().isEmpty() ? underWay(state) : heldUp(tracker, state);
         };
     }

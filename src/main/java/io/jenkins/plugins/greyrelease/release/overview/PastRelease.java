@@ -1,24 +1,22 @@
 package io.jenkins.plugins.greyrelease.release.overview;
 
+import io.jenkins.plugins.greyrelease.release.Release.ApprovalNote;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterProgress.Stage;
 import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.RecordedEvent;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseBeginning;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseOrigin;
-import io.jenkins.plugins.greyrelease.release.state.RollbackTexts;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -41,19 +39,6 @@ public record PastRelease(
         Map<String, Stage> clusters,
         List<Deed> deeds,
         Optional<End> end) {
-    private static final Pattern ENDED = Pattern.compile("release \\S+: ([A-Z_]+)(?:: (.*))?", Pattern.DOTALL);
-
-    /** Pauses and rollbacks that no person asked for are in the reason of the end. */
-    private static final Pattern BY_PEOPLE = Pattern.compile(
-            "(paused|resumed|promoted|stopped) by .*|rolls back in all clusters: \\S+ back by .*"
-                    + "|.*(stopped by|said no).*",
-            Pattern.DOTALL);
-
-    /** An approval that has no vote yet. */
-    private static final Pattern ASKS = Pattern.compile("waits for (the )?approval\\b");
-
-    /** What the log adds to a pause, for those who can still do something. */
-    private static final Pattern ADVICE = Pattern.compile("\\. Resume to go on, promote now, or roll back now$");
 
     public PastRelease {
         clusters = Map.copyOf(clusters);
@@ -75,15 +60,27 @@ public record PastRelease(
     }
 
     /** What a person did. */
-    public record Deed(Instant at, String text) {}
+    public record Deed(Instant at, Message message) {
+
+        /** The English text. */
+        public String text() {
+            return message.text();
+        }
+    }
 
     /**
      * The end of a release.
      *
      * @param outcome such as {@code rolled-back}
-     * @param reason empty if it was simply released
+     * @param message the reason; empty if it was simply released
      */
-    public record End(Instant at, String outcome, String reason) {}
+    public record End(Instant at, String outcome, Message message) {
+
+        /** The reason in English. */
+        public String reason() {
+            return message.text();
+        }
+    }
 
     /** A line, and the cluster whose record has it. */
     private record Line(String cluster, RecordedEvent event) {}
@@ -147,24 +144,24 @@ public record PastRelease(
     private static List<Deed> deeds(List<RecordedEvent> events) {
         Optional<RecordedEvent> newest = events.stream().reduce((before, last) -> last);
         return events.stream()
-                .filter(each -> !ASKS.matcher(each.text()).lookingAt() || newest.get() == each)
+                .filter(each -> !each.outcome().equals(ApprovalNote.REQUESTED) || newest.get() == each)
                 .filter(each -> each.is(Kind.APPROVAL)
                         || each.is(Kind.PAUSED, Kind.RESUMED, Kind.PROMOTING, Kind.ROLLING_BACK)
-                                && BY_PEOPLE.matcher(each.text()).matches())
-                .map(each -> new Deed(each.at(), ADVICE.matcher(each.text()).replaceFirst("")))
+                                && each.actor().isPresent())
+                .map(each -> new Deed(each.at(), withoutAdvice(each.message())))
                 .distinct()
                 .toList();
     }
 
+    /** The advice after a pause is useful only while the release is paused. */
+    private static Message withoutAdvice(Message message) {
+        return message.code().equals("release.paused") ? message.arg(0) : message;
+    }
+
     private static Optional<End> end(RecordedEvent event) {
-        Matcher words = ENDED.matcher(event.text());
-        return words.matches()
-                ? Optional.of(new End(
-                        event.at(),
-                        RollbackTexts.outcome(words.group(1))
-                                .toLowerCase(Locale.ROOT)
-                                .replace('_', '-'),
-                        Optional.ofNullable(words.group(2)).orElse("")))
-                : Optional.empty();
+        return event.outcome().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new End(event.at(), event.outcome(), event.message().arg(2)));
     }
 }

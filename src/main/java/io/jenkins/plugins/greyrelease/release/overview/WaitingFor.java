@@ -63,13 +63,13 @@ final class WaitingFor {
                 .orElse(List.of());
         List<String> now = new ArrayList<>(PodImages.of(stable.getSpec().getTemplate()));
         now.removeAll(before);
-        String what = before.isEmpty() || now.isEmpty() ? "the pod template" : "the image";
+        boolean image = !before.isEmpty() && !now.isEmpty();
         return Optional.of(new Waiting(
                 Reason.DECISION,
                 last(Kind.PAUSED).map(RecordedEvent::at),
-                "somebody changed " + what + " of deployment/"
+                "somebody changed " + (image ? "the image" : "the pod template") + " of deployment/"
                         + stable.getMetadata().getName()
-                        + (what.endsWith("image") ? " to " + String.join(", ", now) : "")
+                        + (image ? " to " + String.join(", ", now) : "")
                         + ". Put it back to go on, or roll back"));
     }
 
@@ -87,7 +87,7 @@ final class WaitingFor {
                 || phase == ReleasePhase.BACK_ALL
                 || "revert".equals(Workloads.label(stable, ReleaseLabels.MODE))) {
             String why = last(Kind.ROLLING_BACK)
-                    .map(each -> each.text().replaceFirst("^rolls back in all clusters: ", ": "))
+                    .map(each -> ": " + each.message().arg(0))
                     .orElse("");
             return new Waiting(Reason.ROLLBACK, since(Kind.ROLLING_BACK), "rolls back" + why);
         }

@@ -15,6 +15,7 @@ import io.jenkins.plugins.greyrelease.release.state.ExcludedCluster;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class PreflightAnswers {
      */
     private final Map<String, PlanRequest> named = new TreeMap<>();
 
-    private final Optional<String> back;
+    private final Optional<Message> back;
     private final List<ExcludedCluster> leftOut;
     private final List<PreflightResult> takingPart;
     /** Clusters of the release that are no longer in the fleet and that nobody has left out. */
@@ -117,24 +118,24 @@ public final class PreflightAnswers {
     }
 
     /** Why the release rolls back from the start, if the labels of a cluster say so; empty: it does not. */
-    Optional<String> back() {
+    Optional<Message> back() {
         return back;
     }
 
-    private Optional<String> goesBack() {
-        Stream<String> begun = underWay.stream()
+    private Optional<Message> goesBack() {
+        Stream<Message> begun = underWay.stream()
                 .filter(each -> RolloutRecovery.goesBack(each.stable()))
-                .map(each -> "it was rolling back already when this run began");
+                .map(each -> Message.plain("it was rolling back already when this run began"));
         return Stream.concat(begun, underWay.stream().flatMap(each -> ordered(each.stable(), spec).stream()))
                 .findFirst();
     }
 
     /** A command to roll back that no process has carried out yet. */
-    public static Optional<String> ordered(Deployment stable, ReleaseSpec spec) {
+    public static Optional<Message> ordered(Deployment stable, ReleaseSpec spec) {
         return CommandLabel.read(Workloads.label(stable, ReleaseLabels.ASKED))
                 .filter(order -> order.command() == Command.ROLL_BACK_NOW
                         || order.command() == Command.ABORT && spec.failures().onAbort() == OnFailure.ROLLBACK)
-                .map(order -> (order.command() == Command.ABORT ? "stopped by " : "rolled back by ") + order.by());
+                .map(order -> CommandLabel.rollbackReason(order.command(), order.by()));
     }
 
     /** The results of the clusters that take part, in the release's order. */

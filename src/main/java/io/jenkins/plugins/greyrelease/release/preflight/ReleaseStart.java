@@ -18,6 +18,7 @@ import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,7 +93,7 @@ public final class ReleaseStart {
                 String plan,
                 FleetState state,
                 Map<String, RolloutContext> places,
-                String back,
+                Message back,
                 List<ExcludedCluster> leftOut,
                 String nothing)
                 implements Result {
@@ -101,8 +102,8 @@ public final class ReleaseStart {
             }
 
             /** The same with an earlier reason for the rollback; without a rollback it stays empty. */
-            public Open because(String known) {
-                return known.isEmpty() || back.isEmpty()
+            public Open because(Message known) {
+                return known.text().isEmpty() || back.text().isEmpty()
                         ? this
                         : new Open(release, attached, plan, state, places, known, leftOut, nothing);
             }
@@ -269,7 +270,7 @@ public final class ReleaseStart {
         } catch (BadArgumentsException e) {
             return new Result.Refused(List.of(e.getMessage()));
         }
-        Optional<String> back = answers.back();
+        Optional<Message> back = answers.back();
         FleetState state = new FleetState(
                 plan,
                 spec,
@@ -288,7 +289,7 @@ public final class ReleaseStart {
                 answers.plan(),
                 state,
                 places,
-                back.orElse(""),
+                back.orElse(Message.NONE),
                 // what a new release later finds in that cluster does not belong to it
                 answers.leftOut().stream()
                         .map(each -> attached.isPresent() ? each.of(release) : each)

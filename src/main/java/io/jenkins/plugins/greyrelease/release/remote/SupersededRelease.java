@@ -36,6 +36,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseSpecJson;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -277,7 +278,7 @@ public final class SupersededRelease {
                 Workloads.label(stable, ReleaseLabels.PLAN),
                 state,
                 places,
-                PreflightAnswers.ordered(stable, spec).orElse("superseded by a newer release"),
+                PreflightAnswers.ordered(stable, spec).orElse(Message.plain("superseded by a newer release")),
                 notes.stream().filter(note -> note.release().equals(release)).toList(),
                 "");
     }

@@ -18,7 +18,7 @@ public final class PodTrouble {
     /** The same, but for a pod that is only starting: its probes have had the time that they are given. */
     public static Optional<String> failing(Pod pod, Instant now) {
         return obvious(pod)
-                .or(() -> probing(pod).filter(why -> !why.startsWith(STARTING) && !PodState.mayStillStart(pod, now)));
+                .or(() -> probing(pod).filter(why -> PodState.runs(pod) && !PodState.mayStillStart(pod, now)));
     }
 
     /** A pod's own reason for not being ready. */

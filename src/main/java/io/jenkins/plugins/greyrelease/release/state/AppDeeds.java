@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.runtime.Json;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,9 +38,15 @@ public final class AppDeeds {
      * One of them.
      *
      * @param by a run or a person, in words
-     * @param text what was done, whole
+     * @param message what was done
      */
-    public record Deed(Instant at, String by, String text) {}
+    public record Deed(Instant at, String by, Message message) {
+
+        /** The English text. */
+        public String text() {
+            return message.text();
+        }
+    }
 
     /** Adds a line to the record of the app in this cluster. */
     public static CompletableFuture<Void> add(Cluster cluster, String namespace, String app, Deed deed) {
@@ -65,13 +72,11 @@ public final class AppDeeds {
     }
 
     private static ConfigMap with(ConfigMap map, Deed deed) {
-        String text =
-                deed.text().length() <= LONGEST_TEXT ? deed.text() : deed.text().substring(0, LONGEST_TEXT) + "…";
+        Message message = deed.message()
+                .map(text -> text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT) + "…");
         List<String> lines = new ArrayList<>(lines(map));
-        lines.add(Json.createObjectNode()
-                .put("at", deed.at().toString())
-                .put("by", deed.by())
-                .put("text", text)
+        lines.add(message.writeTo(
+                        Json.createObjectNode().put("at", deed.at().toString()).put("by", deed.by()))
                 .toString());
         List<String> kept = lines.subList(Math.max(0, lines.size() - KEPT), lines.size());
         return new ConfigMapBuilder(map)
@@ -92,11 +97,9 @@ public final class AppDeeds {
 
     private static Optional<Deed> read(String text) {
         try {
-            JsonNode line = Json.readTree(text);
+            JsonNode line = RecordLines.parse(text);
             return Optional.of(new Deed(
-                    Instant.parse(line.path("at").asText()),
-                    line.path("by").asText(),
-                    line.path("text").asText()));
+                    Instant.parse(line.path("at").asText()), line.path("by").asText(), Message.read(line)));
         } catch (JsonProcessingException | DateTimeException e) {
             // somebody edited the record: as if it said nothing
             return Optional.empty();

@@ -2,7 +2,9 @@ package io.jenkins.plugins.greyrelease.release.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.runtime.Json;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Optional;
 
 /**
@@ -14,6 +16,9 @@ import java.util.Optional;
 public record CommandAnswer(boolean done, String words) {
     /** Its key in the line of the record, beside the words. */
     public static final String KEY = "answer";
+
+    /** The code of {@link #message}. The arguments are the label and the words. */
+    public static final String CODE = "event.command-answered";
 
     private static final String DONE = "done";
 
@@ -37,25 +42,35 @@ public record CommandAnswer(boolean done, String words) {
         return new CommandAnswer(false, UNKNOWN);
     }
 
-    /** The value that the line keeps beside the words. */
+    /** The value that format 2 reads instead of the outcome. */
     public ObjectNode json() {
         return Json.createObjectNode().put(DONE, done);
     }
 
-    /**
-     * The command that an event of kind {@code ASKED} tells of; empty if it was refused.
-     *
-     * @param text of the event
-     */
-    public static Optional<CommandLabel> carriedOut(String text) {
-        String[] parts = text.replaceFirst("^" + ReleaseRecord.ASKED, "").split(": ", 2);
-        boolean done = text.startsWith(ReleaseRecord.ASKED) && parts.length == 2 && !parts[1].startsWith(REFUSED);
-        return done ? CommandLabel.read(parts[0]) : Optional.empty();
+    /** The message of the event. Earlier versions search the record for this text: never reword it. */
+    public Message message(String label) {
+        return Message.of("event.command-answered", "asked here for {0}: {1}", label, words);
     }
 
-    /** Reads a line: its value if it has one, otherwise an earlier version has written it and the words tell. */
-    static CommandAnswer read(JsonNode line, String words) {
-        boolean wordsSayDone = !words.startsWith(REFUSED) && !words.equals(UNKNOWN);
-        return new CommandAnswer(line.path(KEY).path(DONE).asBoolean(wordsSayDone), words);
+    /** The outcome of the event. */
+    public String outcome() {
+        return done ? DONE : "refused";
+    }
+
+    /** The command that an event answers; empty if it was refused, or the event is not an answer. */
+    public static Optional<CommandLabel> carriedOut(ReleaseEvent event) {
+        return event.message().code().equals(CODE) && event.outcome().equals(DONE)
+                ? CommandLabel.read(event.message().arg(0).text())
+                : Optional.empty();
+    }
+
+    /** Reads a line; empty if it is not the answer to this label. */
+    static Optional<CommandAnswer> read(JsonNode line, String label) {
+        Message message = Message.read(line);
+        return message.code().equals(CODE) && message.arg(0).text().equals(label)
+                ? Optional.of(new CommandAnswer(
+                        line.path("outcome").asText().equals(DONE),
+                        message.arg(1).text()))
+                : Optional.empty();
     }
 }

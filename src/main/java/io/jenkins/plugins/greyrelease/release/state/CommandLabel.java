@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.release.state;
 
 import io.jenkins.plugins.greyrelease.release.Release.Command;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,6 +43,13 @@ public record CommandLabel(Command command, String nonce, String by) {
     /** The same command, marked as one that leaves clusters out. Earlier versions of this program ignore the mark. */
     public CommandLabel leavingOut() {
         return new CommandLabel(command, WITHOUT + nonce, by);
+    }
+
+    /** The reason of a rollback that was caused by an abort or a rollback command. */
+    public static Message rollbackReason(Command command, String by) {
+        return command == Command.ABORT
+                ? Message.of("release.stopped-by", "stopped by {0}", Message.actor(by))
+                : Message.of("release.rolled-back-by", "rolled back by {0}", Message.actor(by));
     }
 
     /** The label's value: {@code roll-back-now.x7f2k.alice}. */

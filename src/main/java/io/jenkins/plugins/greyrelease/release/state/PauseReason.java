@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.state;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -57,11 +58,16 @@ public record PauseReason(Cause cause, String about) {
 
     /** In words: {@code paused by alice}. */
     public String words() {
+        return message().text();
+    }
+
+    /** The reason as a message. */
+    public Message message() {
         String who = about.isEmpty() ? "somebody" : about;
         return switch (cause) {
-            case PERSON -> "paused by " + who;
-            case FAILURE -> "paused because of a failure in " + who.replace(".batch-", ", batch ");
-            case ABORT -> "stopped by " + who + " and left where it is";
+            case PERSON -> Message.of("release.paused-by", "paused by {0}", who);
+            case FAILURE -> Message.plain("paused because of a failure in " + who.replace(".batch-", ", batch "));
+            case ABORT -> Message.of("release.left-by", "stopped by {0} and left where it is", Message.actor(who));
         };
     }
 

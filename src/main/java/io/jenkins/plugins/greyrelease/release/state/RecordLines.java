@@ -2,10 +2,13 @@ package io.jenkins.plugins.greyrelease.release.state;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.release.compat.StoredSentences;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads lines of a {@link ReleaseRecord}. Pure. */
 public final class RecordLines {
@@ -13,6 +16,15 @@ public final class RecordLines {
 
     /** When a line was written, and by which release. */
     public record Line(Instant at, String release) {}
+
+    /** Parses a line. A line of an earlier version gets the fields that are written today. */
+    static JsonNode parse(String text) throws JsonProcessingException {
+        JsonNode line = Json.readTree(text);
+        if (line instanceof ObjectNode object) {
+            StoredSentences.upgrade(object);
+        }
+        return line;
+    }
 
     /** The newest line; empty if there is none, or somebody spoiled it. */
     public static Optional<Line> newest(String events) {
@@ -31,19 +43,16 @@ public final class RecordLines {
 
     /** The answer to a {@link CommandLabel}, from the record of an app. */
     public static Optional<CommandAnswer> answer(String events, String order) {
-        String said = ReleaseRecord.ASKED + order + ": ";
         return events.lines()
-                .filter(line -> line.contains(said))
-                .reduce((first, second) -> second)
-                .map(line -> {
+                .filter(line -> line.contains(order))
+                .flatMap(line -> {
                     try {
-                        JsonNode read = Json.readTree(line);
-                        String text = read.path("text").asText();
-                        return CommandAnswer.read(read, text.substring(text.indexOf(said) + said.length()));
-                    } catch (JsonProcessingException | IndexOutOfBoundsException e) {
+                        return CommandAnswer.read(parse(line), order).stream();
+                    } catch (JsonProcessingException e) {
                         // somebody edited the record; no decision depends on it
-                        return null;
+                        return Stream.empty();
                     }
-                });
+                })
+                .reduce((first, second) -> second);
     }
 }

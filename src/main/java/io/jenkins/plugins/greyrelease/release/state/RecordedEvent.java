@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.release.state;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
-import io.jenkins.plugins.greyrelease.runtime.Json;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -17,13 +17,29 @@ import java.util.Optional;
  * @param release id of the release
  * @param kind empty if only later versions know it
  * @param batch counted from 1; 0: none
- * @param text in words
+ * @param message what happened
  * @param line the whole line, with what it has beside
  */
-public record RecordedEvent(Instant at, String release, Optional<Kind> kind, int batch, String text, JsonNode line) {
+public record RecordedEvent(
+        Instant at, String release, Optional<Kind> kind, int batch, Message message, JsonNode line) {
     /** All lines, the oldest first. Skips those that cannot be read: somebody edited them. */
     public static List<RecordedEvent> all(String events) {
         return events.lines().flatMap(line -> read(line).stream()).toList();
+    }
+
+    /** The English text. */
+    public String text() {
+        return message.text();
+    }
+
+    /** See {@link io.jenkins.plugins.greyrelease.release.ReleaseEvent#outcome}. */
+    public String outcome() {
+        return line.path("outcome").asText();
+    }
+
+    /** Who caused the event; empty if the release did so by itself. */
+    public Optional<String> actor() {
+        return Optional.ofNullable(line.get("actor")).map(JsonNode::asText);
     }
 
     /** Whether it is one of these. */
@@ -33,7 +49,7 @@ public record RecordedEvent(Instant at, String release, Optional<Kind> kind, int
 
     private static Optional<RecordedEvent> read(String text) {
         try {
-            JsonNode line = Json.readTree(text);
+            JsonNode line = RecordLines.parse(text);
             String kind = line.path("kind").asText();
             return Optional.of(new RecordedEvent(
                     Instant.parse(line.path("at").asText()),
@@ -42,7 +58,7 @@ public record RecordedEvent(Instant at, String release, Optional<Kind> kind, int
                             .filter(each -> each.name().equals(kind))
                             .findFirst(),
                     line.path("batch").asInt(),
-                    line.path("text").asText(),
+                    Message.read(line),
                     line));
         } catch (JsonProcessingException | DateTimeException e) {
             // somebody edited the record: as if it said nothing

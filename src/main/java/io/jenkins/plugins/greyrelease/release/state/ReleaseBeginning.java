@@ -2,13 +2,10 @@ package io.jenkins.plugins.greyrelease.release.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * What a release brings to one cluster, as the line of the record says with which it begins there.
@@ -39,10 +36,6 @@ public record ReleaseBeginning(
         String toTemplate) {
     /** Its key in the line. */
     public static final String KEY = "begins";
-
-    /** All that earlier versions write. */
-    private static final Pattern TEXT = Pattern.compile(
-            "its turn: (\\d+) pods, (?:(back to )?image (?:[^ ,=]+=)?)?(.+?), plan ([0-9a-f]+)", Pattern.DOTALL);
 
     public ReleaseBeginning {
         from = List.copyOf(from);
@@ -78,21 +71,7 @@ public record ReleaseBeginning(
                     node.path("fromTemplate").asText(),
                     node.path("toTemplate").asText()));
         }
-        Matcher words = TEXT.matcher(event.text());
-        return event.is(Kind.CLUSTER_STARTED) && words.matches()
-                ? Optional.of(new ReleaseBeginning(
-                        "",
-                        List.of(),
-                        List.of(words.group(3).split(", ")),
-                        words.group(4),
-                        Integer.parseInt(words.group(1)),
-                        0,
-                        List.of(),
-                        words.group(2) != null,
-                        "",
-                        "",
-                        ""))
-                : Optional.empty();
+        return Optional.empty();
     }
 
     private static List<String> texts(JsonNode array) {

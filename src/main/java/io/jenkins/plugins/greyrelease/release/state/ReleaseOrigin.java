@@ -8,8 +8,11 @@ import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Who began a release, and when. Shown to a later release that wants the same app in the same cluster.
@@ -19,6 +22,18 @@ import java.util.concurrent.CompletableFuture;
 public record ReleaseOrigin(String by, Instant since) {
     /** Its key in the record. */
     public static final String KEY = "begun.json";
+
+    private static final Pattern RUN = Pattern.compile("run (\\S.*) \\((https?://\\S+)\\)");
+
+    /** The value of {@link #by} for a run. It is stored, and {@link #link} reads it: never change the format. */
+    public static String ofRun(String id, String url) {
+        return "run " + id + (url.isEmpty() ? "" : " (" + url + ")");
+    }
+
+    /** The id and the URL in a value of {@link #ofRun}; empty for a user, or a run without a URL. */
+    public static Optional<Map.Entry<String, String>> link(String by) {
+        return Optional.of(RUN.matcher(by)).filter(Matcher::matches).map(run -> Map.entry(run.group(1), run.group(2)));
+    }
 
     /** Who began a release, if the record of a cluster knows. */
     public static CompletableFuture<Optional<ReleaseOrigin>> find(

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.state;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -13,6 +14,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Json;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -41,15 +43,12 @@ import java.util.function.Consumer;
  * <p>Threads: everything happens on the release's own executor.
  */
 public final class ReleaseRecord {
-    /** Lines kept; at some 200 characters each far below the 1 MiB of a ConfigMap. */
+    /** Lines kept; at some 400 characters each far below the 1 MiB of a ConfigMap. */
     static final int KEPT = 500;
 
     public static final String EVENTS = "events.jsonl";
     /** What the newest release was asked for, see {@link ReleaseSpecJson}. */
     public static final String REQUEST = "request.json";
-
-    /** How the line with the answer to a command begins. {@link RecordLines#answer} looks for it: never change it. */
-    public static final String ASKED = "asked here for ";
 
     /** Characters kept, of the 1 MiB that a ConfigMap holds: votes make longer lines than events. */
     private static final int LONGEST = 700_000;
@@ -177,7 +176,12 @@ public final class ReleaseRecord {
         if (event.batch() > 0) {
             line.put("batch", event.batch());
         }
-        line.put("text", event.text());
+        event.message().writeTo(line);
+
+        event.message().findActor().ifPresent(actor -> line.put("actor", actor));
+        if (!event.outcome().isEmpty()) {
+            line.put("outcome", event.outcome());
+        }
         more.ifPresent(value -> line.set(key, value));
         waiting.add(written(line, key));
         while (waiting.size() > KEPT && writing == 0) {
@@ -210,19 +214,29 @@ public final class ReleaseRecord {
         }
     }
 
-    /** Shortens a line that is too long: first everything beside its text goes, then the end of the text. */
+    /**
+     * Shortens a line that is too long: first the arguments, which repeat the text; then the details go, and the end of
+     * the text.
+     */
     private static String written(ObjectNode line, String key) {
-        String whole = line.toString();
-        if (whole.length() <= LONGEST_LINE) {
-            return whole;
+        int length = line.toString().length();
+        if (length > LONGEST_LINE) {
+            List<Message> args = Message.read(line).args();
+            ArrayNode shortened = line.putArray("args");
+            args.forEach(each -> shortened.add(start(each.text(), LONGEST_LINE / 200)));
         }
-        String text = line.path("text").asText();
-        line.remove(key);
-        line.put(
-                "text",
-                text.substring(0, Math.min(text.length(), LONGEST_LINE / 10)) + "… (shortened: this line had "
-                        + whole.length() + " characters)");
+        if (line.toString().length() > LONGEST_LINE) {
+            line.remove(key);
+            line.put(
+                    "text",
+                    start(line.path("text").asText(), LONGEST_LINE / 10) + "… (shortened: this line had " + length
+                            + " characters)");
+        }
         return line.toString();
+    }
+
+    private static String start(String text, int length) {
+        return text.substring(0, Math.min(text.length(), length));
     }
 
     /** Completes when everything noted so far is written or given up; never fails. */

@@ -106,8 +106,7 @@ public record ClusterHistory(Deployment stable, RevisionHistory revisions, AppRe
 
     private boolean rolledBack(String release) {
         return record.of(release).stream()
-                .anyMatch(line -> line.is(Kind.ENDED)
-                        && line.text().startsWith("release " + release + ": " + Outcome.ROLLED_BACK));
+                .anyMatch(line -> line.is(Kind.ENDED) && line.outcome().equals(Outcome.ROLLED_BACK.id()));
     }
 
     private Optional<Revision> firstRevisionOf(String release) {

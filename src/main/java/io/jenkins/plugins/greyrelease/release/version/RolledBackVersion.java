@@ -1,12 +1,13 @@
 package io.jenkins.plugins.greyrelease.release.version;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
+import io.jenkins.plugins.greyrelease.release.state.RecordedEvent;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseBeginning;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
@@ -14,8 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A version that was rolled back in one cluster, from the last line of the release in the record.
@@ -30,8 +29,6 @@ import java.util.regex.Pattern;
 public record RolledBackVersion(String release, boolean asked, List<String> from, String template, List<String> to) {
     /** Its key in the line. */
     public static final String KEY = "takenBack";
-
-    private static final Pattern BROUGHT = Pattern.compile("^its turn: \\d+ pods, image (?:[^ ,=]+=)?([^ ,]+), plan ");
 
     public RolledBackVersion {
         from = List.copyOf(from);
@@ -70,28 +67,31 @@ public record RolledBackVersion(String release, boolean asked, List<String> from
     static List<RolledBackVersion> read(String events) {
         Map<String, String> brought = new HashMap<>();
         List<RolledBackVersion> found = new ArrayList<>();
-        events.lines()
-                .filter(line -> line.contains("\"ENDED\"") || line.contains("\"CLUSTER_STARTED\""))
-                .forEach(text -> {
-                    try {
-                        JsonNode line = Json.readTree(text);
-                        read(line, brought).ifPresent(found::add);
-                    } catch (JsonProcessingException e) {
-                        // somebody edited the record: as if it said nothing
-                    }
-                });
+        for (RecordedEvent event : RecordedEvent.all(events)) {
+            ReleaseBeginning.in(event)
+                    .flatMap(RolledBackVersion::newImage)
+                    .ifPresent(image -> brought.put(event.release(), image));
+            read(event, brought).ifPresent(found::add);
+        }
         return found;
     }
 
-    /** @param brought the images that releases began with, which {@code da4ad3d} wrote only into the text of a line */
-    private static Optional<RolledBackVersion> read(JsonNode line, Map<String, String> brought) {
-        String release = line.path("release").asText();
-        String text = line.path("text").asText();
-        Matcher begins = BROUGHT.matcher(text);
-        if (begins.find()) {
-            brought.put(release, begins.group(1));
-        }
-        JsonNode node = line.path(KEY);
+    /** The image that a release brought, if that was its only change. Format 1 describes other changes in words. */
+    private static Optional<String> newImage(ReleaseBeginning start) {
+        List<String> images = new ArrayList<>(start.to());
+        images.removeAll(start.from());
+        return images.size() == 1
+                        && !images.get(0).contains(" ")
+                        && !start.back()
+                        && start.config().isEmpty()
+                ? Optional.of(images.get(0))
+                : Optional.empty();
+    }
+
+    /** @param brought the new image of each release, for last lines that lack the details of the rollback */
+    private static Optional<RolledBackVersion> read(RecordedEvent event, Map<String, String> brought) {
+        String release = event.release();
+        JsonNode node = event.line().path(KEY);
         if (node.isObject()) {
             return Optional.of(new RolledBackVersion(
                     release,
@@ -100,7 +100,7 @@ public record RolledBackVersion(String release, boolean asked, List<String> from
                     node.path("template").asText(),
                     texts(node.path("to"))));
         }
-        return text.startsWith("release " + release + ": " + Outcome.ROLLED_BACK) && brought.containsKey(release)
+        return event.outcome().equals(Outcome.ROLLED_BACK.id()) && brought.containsKey(release)
                 ? Optional.of(new RolledBackVersion(release, false, List.of(brought.get(release)), "", List.of()))
                 : Optional.empty();
     }

@@ -5,10 +5,10 @@ import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.approval.ApprovalJson;
 import io.jenkins.plugins.greyrelease.approval.VoteSubject;
 import io.jenkins.plugins.greyrelease.release.Release.ApprovalNote;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Connects approvals with their release. */
 public final class ApprovalNotes {
@@ -38,20 +38,29 @@ public final class ApprovalNotes {
      */
     public static ApprovalNote note(Approval approval, List<Approval.Note> news) {
         VoteSubject ballot = approval.ballot();
-        String text = news.isEmpty()
-                ? "waits for " + people(approval) + ": " + approval.message()
-                : news.stream().map(Approval.Note::text).collect(Collectors.joining("; "));
+        Message message = news.stream()
+                .map(note -> Message.plain(note.text()))
+                .reduce((first, next) -> Message.of("list", "{0}; {1}", first, next))
+                .orElseGet(() -> request(approval));
+        String outcome =
+                news.isEmpty() ? ApprovalNote.REQUESTED : approval.outcome().name();
         boolean voted = !approval.casts().isEmpty();
         ObjectNode json = approval.outcome().closed() || !voted
                 ? ApprovalJson.tree(approval)
                 : ApprovalJson.vote(
                         approval.casts().get(approval.casts().size() - 1).vote());
-        return new ApprovalNote(List.of(ballot.cluster().split(" ")), batch(ballot.batch()), text, json);
+        return new ApprovalNote(List.of(ballot.cluster().split(" ")), batch(ballot.batch()), message, outcome, json);
     }
 
-    private static String people(Approval approval) {
+    private static Message request(Approval approval) {
         List<String> approvers = approval.rules().approvers();
-        return approvers.isEmpty() ? "approval" : "the approval of " + String.join(", ", approvers);
+        return approvers.isEmpty()
+                ? Message.of("event.awaits-approval", "waits for approval: {0}", approval.message())
+                : Message.of(
+                        "event.awaits-approvers",
+                        "waits for the approval of {0}: {1}",
+                        String.join(", ", approvers),
+                        approval.message());
     }
 
     private static int batch(String ofBatches) {

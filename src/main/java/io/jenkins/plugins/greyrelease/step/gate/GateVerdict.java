@@ -13,8 +13,14 @@ import java.util.concurrent.CompletableFuture;
  * @param name for scripts
  * @param leads what it leads to
  * @param why for people
+ * @param advice for those who configure the gate; it is logged, but not shown to approvers
  */
-record GateVerdict(String name, GateEnd leads, String why) {
+record GateVerdict(String name, GateEnd leads, String why, String advice) {
+
+    GateVerdict(String name, GateEnd leads, String why) {
+        this(name, leads, why, "");
+    }
+
     private static final String MISCONFIGURED = "misconfigured";
 
     static final GateVerdict NOT_COMPARED = new GateVerdict(
@@ -25,6 +31,11 @@ record GateVerdict(String name, GateEnd leads, String why) {
     /** No parameter lets this verdict pass, because the gate would then never check anything. */
     static GateVerdict misconfigured(String why) {
         return new GateVerdict(MISCONFIGURED, GateEnd.FAIL, "the gate is misconfigured: " + why);
+    }
+
+    /** The complete verdict, with the advice and what was counted. */
+    String describe(String figures) {
+        return why + (advice.isEmpty() ? "" : "; " + advice) + " (" + figures + ")";
     }
 
     boolean isMisconfigured() {
@@ -46,21 +57,16 @@ record GateVerdict(String name, GateEnd leads, String why) {
             Map<String, String> counted,
             StepEnvironment host,
             CompletableFuture<StepOutcome> outcome) {
-        String words = why + " (" + figures + ")";
+        String words = describe(figures);
         GateEnd end = terms.dryRun() ? GateEnd.CONTINUE : leads;
         host.log(step + ": " + words + (end == leads ? "" : "; without dryRun: " + leads.words()));
         Map<String, String> result = new LinkedHashMap<>();
         result.put("verdict", name);
         result.putAll(counted);
         if (end == GateEnd.ASK) {
-            new GateQuestion(question(figures), result).ask(host, outcome);
+            new GateQuestion(why + " (" + figures + ")", result).ask(host, outcome);
         } else {
             outcome.complete(new StepOutcome(end.status(), end.status() == Status.SUCCESS ? "" : words, result));
         }
-    }
-
-    /** Without the advice behind a semicolon, which is for those who configure the gate and stands in the log. */
-    private String question(String figures) {
-        return why.replaceFirst(";.*", "") + " (" + figures + ")";
     }
 }

@@ -47,10 +47,10 @@ final class GateWatch {
         CompletableFuture<List<Reading>> read();
 
         /** The verdict if there is too little to judge by. */
-        GateVerdict tooFew(String why);
+        GateVerdict tooFew(String why, String advice);
 
         /** Explains which version has less than the {@link #minimum}, and what to change. */
-        String shortage(VersionCounts sum);
+        GateVerdict shortage(VersionCounts sum);
 
         /** Returns why the counts cannot show a worse version; empty if they can. */
         default CompletableFuture<Optional<String>> mismatch(VersionCounts sum) {
@@ -159,7 +159,13 @@ final class GateWatch {
 
     private void unavailable() {
         String why = progress.failure().isEmpty() ? "they were missing for most of the time" : progress.failure();
-        verdict.complete(new GateVerdict("unavailable", terms.unavailable(), "the counts could not be read: " + why));
+        // an error message may end with advice
+        String[] parts = why.split("; ", 2);
+        verdict.complete(new GateVerdict(
+                "unavailable",
+                terms.unavailable(),
+                "the counts could not be read: " + parts[0],
+                parts.length > 1 ? parts[1] : ""));
     }
 
     /** @param since when the first attempt started */
@@ -193,16 +199,17 @@ final class GateWatch {
                         "the new version is not worse than the old one" + (usesBaseline() ? BASELINE : ""));
             case NOT_COMPARED -> GateVerdict.NOT_COMPARED;
             case UNCONFIRMED ->
-                source.tooFew("too few intervals had data of both versions to rule out that the new version is"
-                        + " worse; increase 'measure', or send steady traffic to both versions");
-            default ->
                 source.tooFew(
-                        measured.sum().canary() < source.minimum()
-                                        || measured.clustersWithoutCanary().isEmpty()
-                                ? source.shortage(measured.sum())
-                                : "there is no data of the new version in cluster "
-                                        + String.join(", ", measured.clustersWithoutCanary())
-                                        + "; check that its pods get requests and are monitored");
+                        "too few intervals had data of both versions to rule out that the new version is" + " worse",
+                        "increase 'measure', or send steady traffic to both versions");
+            default ->
+                measured.sum().canary() < source.minimum()
+                                || measured.clustersWithoutCanary().isEmpty()
+                        ? source.shortage(measured.sum())
+                        : source.tooFew(
+                                "there is no data of the new version in cluster "
+                                        + String.join(", ", measured.clustersWithoutCanary()),
+                                "check that its pods get requests and are monitored");
         };
     }
 }

@@ -55,14 +55,16 @@ record LogCounts(List<VersionLogs> places, BatchTraffic traffic, GateEnd onTooFe
     }
 
     @Override
-    public GateVerdict tooFew(String why) {
-        return new GateVerdict("too few", onTooFew, why);
+    public GateVerdict tooFew(String why, String advice) {
+        return new GateVerdict("too few", onTooFew, why, advice);
     }
 
     @Override
-    public String shortage(VersionCounts read) {
-        return "the gate read " + read.canary() + " s of the new version's logs and " + read.stable()
-                + " s of the old one's, and needs " + FEWEST_SECONDS + " s of each; increase 'measure'";
+    public GateVerdict shortage(VersionCounts read) {
+        return tooFew(
+                "the gate read " + read.canary() + " s of the new version's logs and " + read.stable()
+                        + " s of the old one's, and needs " + FEWEST_SECONDS + " s of each",
+                "increase 'measure'");
     }
 
     static String figures(List<VersionCounts> sums) {

@@ -85,18 +85,20 @@ record RequestCounts(
     }
 
     @Override
-    public GateVerdict tooFew(String why) {
-        return new GateVerdict("too few", args.tooFew(), why);
+    public GateVerdict tooFew(String why, String advice) {
+        return new GateVerdict("too few", args.tooFew(), why, advice);
     }
 
     @Override
-    public String shortage(VersionCounts sum) {
+    public GateVerdict shortage(VersionCounts sum) {
         String action = sum.canary() + sum.stable() == 0
                 ? "check that the app gets requests other than probes, and check 'preset'"
                 : "measure longer, give the " + (sum.canary() < minimum() ? "new" : "old")
                         + " version more traffic, or lower minRequests";
-        return "the new version got " + sum.canary() + " requests and the old one " + sum.stable() + ", and each needs "
-                + minimum() + " to be judged; " + action;
+        return tooFew(
+                "the new version got " + sum.canary() + " requests and the old one " + sum.stable()
+                        + ", and each needs " + minimum() + " to be judged",
+                action);
     }
 
     static String figures(VersionCounts sum) {

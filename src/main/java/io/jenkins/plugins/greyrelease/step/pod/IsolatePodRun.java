@@ -17,6 +17,7 @@ import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
@@ -210,12 +211,15 @@ final class IsolatePodRun extends AbstractTask {
         if (!pod.by().equals(host.by())) {
             return CompletableFuture.completedFuture(null);
         }
-        String text = "pod " + pod.name() + " isolated for ";
-        AppDeeds.Deed deed = new AppDeeds.Deed(host.scheduler().now(), host.by(), text + Durations.shown(args.keep()));
+        Message message =
+                Message.of("deed.isolated", "pod {0} isolated for {1}", pod.name(), Durations.shown(args.keep()));
+        AppDeeds.Deed deed = new AppDeeds.Deed(host.scheduler().now(), host.by(), message);
         return KubeCalls.find(cluster, Kind.CONFIG_MAP, args.namespace(), ReleaseLabels.own(args.deployment()))
                 .thenCompose(history -> history.stream()
                                 .flatMap(map -> AppDeeds.in(map).stream())
-                                .anyMatch(each -> each.text().startsWith(text))
+                                .map(AppDeeds.Deed::message)
+                                .anyMatch(each -> each.code().equals(message.code())
+                                        && each.arg(0).equals(message.arg(0)))
                         ? CompletableFuture.<Void>completedFuture(null)
                         : AppDeeds.add(cluster, args.namespace(), args.deployment(), deed))
                 .exceptionally(failure -> {

@@ -8,8 +8,8 @@ import io.jenkins.plugins.greyrelease.kube.PodCommand;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.release.state.AppDeeds;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
-import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.AbstractTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
@@ -168,7 +168,11 @@ final class PodExecRun extends AbstractTask {
                 .collect(Collectors.groupingBy(Target::cluster, LinkedHashMap::new, Collectors.counting()));
         return Futures.all(counts.entrySet().stream()
                         .map(each -> {
-                            String text = "a command run in " + CountText.of(each.getValue(), "pod");
+                            Message text = Message.of(
+                                    "deed.command",
+                                    "a command run in {0} {1}",
+                                    each.getValue(),
+                                    each.getValue() == 1 ? "pod" : "pods");
                             AppDeeds.Deed deed =
                                     new AppDeeds.Deed(host.scheduler().now(), host.by(), text);
                             return AppDeeds.add(each.getKey(), args.namespace(), args.deployment(), deed);

@@ -107,8 +107,7 @@ final class ReleaseNotices {
 
     /** The event without the table of waves after its first line, which is readable only in a log. */
     private static ReleaseEvent withoutWaves(ReleaseEvent event) {
-        String first = event.text().lines().findFirst().orElse("");
-        return new ReleaseEvent(event.at(), event.kind(), event.cluster(), event.batch(), first);
+        return event.map(text -> text.lines().findFirst().orElse(""));
     }
 
     private Optional<Notice> begins(String release, ReleaseEvent event, Kind kind) {

@@ -17,7 +17,8 @@ final class UnchangedTags {
     /** A log line for each image without a digest; none if the release had work to do. */
     static List<String> warnings(ReleaseSpec spec, ReleaseResult result) {
         if (result.outcome() != ReleaseResult.Outcome.RELEASED
-                || !result.reason().startsWith(ReleaseResult.NOTHING_TO_RELEASE)
+                || !result.clusters().stream()
+                        .allMatch(each -> each.reason().equals(ReleaseResult.ClusterResult.RAN_ALREADY))
                 || spec.change() instanceof ReleaseSpec.Change.Earlier) {
             return List.of();
         }

@@ -6,9 +6,11 @@ import io.jenkins.plugins.greyrelease.release.BatchReport;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
+import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.release.Rig;
+import io.jenkins.plugins.greyrelease.release.state.CommandAnswer;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,7 +83,8 @@ class ReleaseLinesTest {
                         ReleaseEvent.Kind.ASKED,
                         Optional.of("gd9-a"),
                         0,
-                        "asked here for roll-back-now.x7f2k.bob: release r1 of cart rolls back"));
+                        CommandAnswer.done("release r1 of cart rolls back").message("roll-back-now.x7f2k.bob"),
+                        "done"));
         assertThat(lines).containsExactly("[gd9-a] bob asked for 'roll-back-now': release r1 of cart rolls back");
     }
 }

@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.release.overview.FleetVersions.Version;
 import io.jenkins.plugins.greyrelease.release.overview.PastRelease;
 import io.jenkins.plugins.greyrelease.release.overview.ReleaseHistory.AppDeed;
 import io.jenkins.plugins.greyrelease.release.state.AppDeeds;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +39,7 @@ class FleetMarkupTest {
             Map.of("nh-b", "does not answer"));
 
     private static AppDeed deed(AppKey app, String cluster, String text) {
-        return new AppDeed(app, cluster, new AppDeeds.Deed(Views.START, "bob", text));
+        return new AppDeed(app, cluster, new AppDeeds.Deed(Views.START, "bob", Message.plain(text)));
     }
 
     private static PastRelease release(
@@ -50,7 +51,7 @@ class FleetMarkupTest {
                 "alice",
                 Optional.empty(),
                 clusters,
-                List.of(new PastRelease.Deed(Views.START, "paused by carol")),
+                List.of(new PastRelease.Deed(Views.START, Message.plain("paused by carol"))),
                 end);
     }
 

@@ -8,9 +8,12 @@ import io.jenkins.plugins.greyrelease.picture.ReleaseTimeline;
 import io.jenkins.plugins.greyrelease.picture.TimelineRecorder;
 import io.jenkins.plugins.greyrelease.release.BatchReport;
 import io.jenkins.plugins.greyrelease.release.Release;
+import io.jenkins.plugins.greyrelease.release.Release.ApprovalNote;
+import io.jenkins.plugins.greyrelease.release.Release.Command;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
+import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterPicture;
@@ -66,7 +69,7 @@ class TimelineRecorderTest {
 
         @Override
         public void approval(ApprovalNote note) {
-            throw new AssertionError("noted: " + note.text());
+            throw new AssertionError("noted: " + note.message());
         }
 
         @Override

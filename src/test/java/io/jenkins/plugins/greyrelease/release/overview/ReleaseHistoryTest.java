@@ -2,24 +2,30 @@ package io.jenkins.plugins.greyrelease.release.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.Release.Command;
+import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterProgress.Stage;
 import io.jenkins.plugins.greyrelease.release.overview.PastRelease.Deed;
 import io.jenkins.plugins.greyrelease.release.overview.PastRelease.End;
 import io.jenkins.plugins.greyrelease.release.state.AppRecord;
+import io.jenkins.plugins.greyrelease.release.state.RecordedEvent;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Who did what, and what runs where, after some releases; and what records of earlier versions still tell. */
@@ -70,6 +76,59 @@ class ReleaseHistoryTest {
     }
 
     /** Who asks what was changed tonight wants to hear of it. */
+    @Test
+    void historyDependsOnFieldsAndEarlierLinesGiveTheSameFields() {
+        rig.judge = batch -> new CompletableFuture<>();
+        for (Command last : List.of(Command.ROLL_BACK_NOW, Command.ABORT)) {
+            int checks = rig.checks.size();
+            Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest())
+                    .image("cart:v" + (checks + 2))
+                    .build());
+            rig.until(() -> rig.checks.size() > checks);
+            answer(release.command(Command.PAUSE, "alice"));
+            answer(release.command(Command.RESUME, "bob"));
+            answer(release.command(last, "carol"));
+            rig.end(release);
+        }
+        rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
+        rig.end(rig.start(rig.specs("cart", Rig.rest()).image("cart:v9").build()));
+        String lines = answer(ReleaseRecord.events(rig.port("gd9-a"), "shop", "cart"));
+
+        List<String> facts = facts(lines, line -> {});
+
+        assertThat(facts)
+                .filteredOn(fact -> fact.startsWith("end "))
+                .containsExactly("end rolled-back", "end rolled-back", "end released");
+        assertThat(facts).filteredOn("actor carol"::equals).hasSize(2);
+        assertThat(facts(lines, line -> line.put("text", "release x: RELEASED: stopped by eve")))
+                .as("reworded")
+                .isEqualTo(facts);
+        assertThat(facts(lines, line -> line.remove(List.of("code", "args", "actor", "outcome"))))
+                .as("format 2")
+                .isEqualTo(facts);
+    }
+
+    /** What the history derives from a record whose lines were edited, without the texts that it only passes on. */
+    private static List<String> facts(String lines, Consumer<ObjectNode> edit) {
+        String edited = RecordedEvent.all(lines).stream()
+                .map(event -> (ObjectNode) event.line())
+                .peek(edit)
+                .map(ObjectNode::toString)
+                .collect(Collectors.joining("\n"));
+        AppRecord record = AppRecord.of(
+                new ConfigMapBuilder().addToData(ReleaseRecord.EVENTS, edited).build());
+        List<String> facts = new ArrayList<>();
+        for (PastRelease past : PastRelease.of(CART, Map.of("gd9-a", record))) {
+            facts.add(past.what() + " " + past.clusters() + " " + past.end().map(End::reason));
+            facts.add("end " + past.end().orElseThrow().outcome());
+            past.deeds().forEach(deed -> facts.add("deed " + deed.at()));
+            record.of(past.release()).stream()
+                    .filter(event -> !event.is(Kind.ENDED))
+                    .forEach(event -> event.actor().ifPresent(actor -> facts.add("actor " + actor)));
+        }
+        return facts;
+    }
+
     @Test
     void aRollbackOfAnEarlierReleaseIsNews() {
         rig.judge = batch -> new CompletableFuture<>();

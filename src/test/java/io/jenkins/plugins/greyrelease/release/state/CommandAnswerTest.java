@@ -8,7 +8,7 @@ class CommandAnswerTest {
     private static final String LABEL = "next.a1b2c.bob";
 
     private static CommandAnswer read(String words, String more) {
-        String line = "{\"text\":\"" + ReleaseRecord.ASKED + LABEL + ": " + words + "\"" + more + "}";
+        String line = "{\"text\":\"asked here for " + LABEL + ": " + words + "\"" + more + "}";
         return RecordLines.answer(line, LABEL).orElseThrow();
     }
 
@@ -32,6 +32,7 @@ class CommandAnswerTest {
     @Test
     void earlierVersionsFindTheWordsThatTheyKnow() {
         assertThat(CommandAnswer.refused("it goes back").words()).isEqualTo("refused: it goes back");
+        assertThat(CommandAnswer.done("yes").message(LABEL).text()).isEqualTo("asked here for " + LABEL + ": yes");
         assertThat(CommandAnswer.unknown().words()).isEqualTo("that is no order known here; nothing is done");
     }
 }

@@ -1,0 +1,118 @@
+package io.jenkins.plugins.greyrelease.runtime;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A human-readable message as data. Decisions and translations use the code and the arguments, so the English text can
+ * be reworded freely. Codes are stored: never rename one, and never change the order of its arguments.
+ *
+ * @param code identifies the message; empty for plain text, such as a name or an error of another system
+ * @param args the values of the placeholders
+ * @param text the complete English text
+ */
+public record Message(String code, List<Message> args, String text) {
+
+    /** The empty message. */
+    public static final Message NONE = plain("");
+
+    /** Marks an argument that names who caused the event. */
+    private static final String ACTOR = "actor";
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
+
+    public Message {
+        args = List.copyOf(args);
+    }
+
+    /**
+     * Creates a message.
+     *
+     * @param english has a placeholder, such as <code>{0}</code>, for each argument
+     * @param args messages, or values that are shown as they are
+     */
+    public static Message of(String code, String english, Object... args) {
+        List<Message> all = Arrays.stream(args)
+                .map(each -> each instanceof Message message ? message : plain(String.valueOf(each)))
+                .toList();
+        return new Message(code, all, format(english, all));
+    }
+
+    /** Text without a code. */
+    public static Message plain(String text) {
+        return new Message("", List.of(), text);
+    }
+
+    /** An argument that names the user, or the part of Jenkins, that caused the event. */
+    public static Message actor(String name) {
+        return new Message(ACTOR, List.of(), name);
+    }
+
+    /** Replaces the placeholders of a template. */
+    public static String format(String template, List<?> values) {
+        return values.isEmpty()
+                ? template
+                : PLACEHOLDER.matcher(template).replaceAll(found -> {
+                    int index = Integer.parseInt(found.group(1));
+                    return index < values.size() ? Matcher.quoteReplacement(String.valueOf(values.get(index))) : "";
+                });
+    }
+
+    /** The first {@link #actor(String)} among the arguments, at any depth; empty if there is none. */
+    public Optional<String> findActor() {
+        return code.equals(ACTOR)
+                ? Optional.of(text)
+                : args.stream().flatMap(each -> each.findActor().stream()).findFirst();
+    }
+
+    /** One argument; {@link #NONE} if the message has fewer. */
+    public Message arg(int index) {
+        return index < args.size() ? args.get(index) : NONE;
+    }
+
+    /** Applies a function to the text and to the texts of all arguments. */
+    public Message map(UnaryOperator<String> change) {
+        return new Message(code, args.stream().map(each -> each.map(change)).toList(), change.apply(text));
+    }
+
+    /** Adds {@code text}, {@code code} and {@code args} to an object. */
+    public ObjectNode writeTo(ObjectNode node) {
+        node.put("text", text).put("code", code);
+        if (!args.isEmpty()) {
+            ArrayNode array = node.putArray("args");
+            args.forEach(each -> array.add(each.json()));
+        }
+        return node;
+    }
+
+    /** A string for plain text, otherwise an object. */
+    @JsonValue
+    public JsonNode json() {
+        JsonNodeFactory nodes = JsonNodeFactory.instance;
+        return code.isEmpty() ? nodes.textNode(text) : writeTo(nodes.objectNode());
+    }
+
+    /** Reads what {@link #json} or {@link #writeTo} wrote. An object without a code is plain text. */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public static Message read(JsonNode node) {
+        List<Message> args = new ArrayList<>();
+        node.path("args").forEach(each -> args.add(read(each)));
+        return new Message(node.path("code").asText(), args, (node.isObject() ? node.path("text") : node).asText());
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
+}
