@@ -30,11 +30,10 @@
     <jenkins.version>2.516.3</jenkins.version>
     <j2html.version>1.6.0</j2html.version>
     <lib-recur.version>0.17.1</lib-recur.version>
-    <commons-compress.version>1.26.2</commons-compress.version>
-    <zstd-jni.version>1.5.7-6</zstd-jni.version>
+    <aircompressor.version>2.0.3</aircompressor.version>
     <sonar-ws.version>26.2.0.119303</sonar-ws.version>
     <protobuf.version>4.33.2</protobuf.version>
-    <hpi.bundledArtifacts>commons-compress,j2html,jems2,lib-recur,protobuf-java,rfc5545-datetime,sonar-ws,zstd-jni</hpi.bundledArtifacts>
+    <hpi.bundledArtifacts>aircompressor,j2html,jems2,lib-recur,protobuf-java,rfc5545-datetime,sonar-ws</hpi.bundledArtifacts>
     <hpi.strictBundledArtifacts>true</hpi.strictBundledArtifacts>
   </properties>
 
@@ -66,6 +65,10 @@
     <dependency>
       <groupId>org.jenkins-ci.plugins</groupId>
       <artifactId>kubernetes-client-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jenkins.plugins</groupId>
+      <artifactId>commons-compress-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.jenkins.plugins</groupId>
@@ -126,22 +129,11 @@
       <artifactId>jems2</artifactId>
       <version>2.23.1</version>
     </dependency>
+    <!-- Decompresses Zstandard layers. Version 3 does not run on Java 17 -->
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-      <version>${commons-compress.version}</version>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- Commons Compress unpacks layers with it that are packed with Zstandard -->
-    <dependency>
-      <groupId>com.github.luben</groupId>
-      <artifactId>zstd-jni</artifactId>
-      <version>${zstd-jni.version}</version>
+      <groupId>io.airlift</groupId>
+      <artifactId>aircompressor</artifactId>
+      <version>${aircompressor.version}</version>
     </dependency>
     <!-- Requests and answers of SonarQube. They go over our own client: its OkHttp and Gson don't come along -->
     <dependency>

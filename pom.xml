@@ -24,17 +24,14 @@
     <less.compiling>-XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=160000 -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120</less.compiling>
     <own.package>io.jenkins.plugins.greyrelease</own.package>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <kubernetes-client.version>7.3.1</kubernetes-client.version>
     <groovy.version>2.4.21</groovy.version>
     <groovy-cps.version>1.31</groovy-cps.version>
-    <okhttp.version>4.12.0</okhttp.version>
     <picocli.version>4.7.7</picocli.version>
     <j2html.version>1.6.0</j2html.version>
     <lib-recur.version>0.17.1</lib-recur.version>
     <jib.version>0.28.1</jib.version>
     <jib-build-plan.version>0.4.0</jib-build-plan.version>
-    <commons-compress.version>1.26.2</commons-compress.version>
-    <zstd-jni.version>1.5.7-6</zstd-jni.version>
+    <aircompressor.version>2.0.3</aircompressor.version>
     <sonar-ws.version>26.2.0.119303</sonar-ws.version>
     <protobuf.version>4.33.2</protobuf.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -42,6 +39,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <kubernetes-api.version>27.0.0</kubernetes-api.version>
+    <zstd-jni.version>1.5.7-6</zstd-jni.version>
     <archunit.version>1.4.1</archunit.version>
     <!-- That of Jenkins: what it wrote is read as it reads it -->
     <xstream.version>1.4.21</xstream.version>
@@ -54,8 +52,52 @@
     <annotation.version>3.0.0</annotation.version>
     <servlet.version>5.0.0</servlet.version>
     <spring-security.version>6.5.1</spring-security.version>
-    <plugin.dependencies>cloudbees-folder:6.1053.vd62fb_b_f7367b_,commons-lang3-api:3.20.0-109.ve43756e2d2b_4,credentials:1487.va_d001ede2c31,jackson2-api:2.21.1-428.vf8dd988fa_d8d,kubernetes-client-api:7.3.1-256.v788a_0b_787114,okhttp-api:5.3.2-200.vedb_720a_cf1f8,pipeline-input-step:540.v14b_100d754dd,plain-credentials:199.v9f8e1f741799,structs:362.va_b_695ef4fdf9,workflow-api:1384.vdc05a_48f535f,workflow-step-api:710.v3e456cc85233,workflow-support:1015.v785e5a_b_b_8b_22</plugin.dependencies>
+    <spotbugs-annotations.version>4.9.3</spotbugs-annotations.version>
+    <commons-codec.version>1.18.0</commons-codec.version>
+    <commons-io.version>2.19.0</commons-io.version>
+    <!-- Libraries that the plugins below supply. BuildsAgreeTest fails if a version differs from that of its plugin -->
+    <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-lang3.version>3.20.0</commons-lang3.version>
+    <jackson.version>2.21.1</jackson.version>
+    <kubernetes-client.version>7.3.1</kubernetes-client.version>
+    <okhttp.version>5.3.2</okhttp.version>
+    <plugin.dependencies>cloudbees-folder:6.1053.vd62fb_b_f7367b_,commons-compress-api:1.28.0-3,commons-lang3-api:3.20.0-109.ve43756e2d2b_4,credentials:1487.va_d001ede2c31,jackson2-api:2.21.1-428.vf8dd988fa_d8d,kubernetes-client-api:7.3.1-256.v788a_0b_787114,okhttp-api:5.3.2-200.vedb_720a_cf1f8,pipeline-input-step:540.v14b_100d754dd,plain-credentials:199.v9f8e1f741799,structs:362.va_b_695ef4fdf9,workflow-api:1384.vdc05a_48f535f,workflow-step-api:710.v3e456cc85233,workflow-support:1015.v785e5a_b_b_8b_22</plugin.dependencies>
   </properties>
+
+  <!-- Tests and the command use the versions that Jenkins supplies to the plugin -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.okhttp3</groupId>
+        <artifactId>okhttp-bom</artifactId>
+        <version>${okhttp.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang3.version}</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -79,6 +121,17 @@
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-httpclient-okhttp</artifactId>
       <version>${kubernetes-client.version}</version>
+      <exclusions>
+        <!-- Since OkHttp 5, the classes are in okhttp-jvm -->
+        <exclusion>
+          <groupId>com.squareup.okhttp3</groupId>
+          <artifactId>okhttp</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp-jvm</artifactId>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -125,12 +178,11 @@
       <artifactId>commons-compress</artifactId>
       <version>${commons-compress.version}</version>
     </dependency>
-    <!-- Commons Compress unpacks layers with it that are packed with Zstandard -->
+    <!-- Decompresses Zstandard layers. Version 3 does not run on Java 17 -->
     <dependency>
-      <groupId>com.github.luben</groupId>
-      <artifactId>zstd-jni</artifactId>
-      <version>${zstd-jni.version}</version>
-      <scope>runtime</scope>
+      <groupId>io.airlift</groupId>
+      <artifactId>aircompressor</artifactId>
+      <version>${aircompressor.version}</version>
     </dependency>
     <!-- Requests and answers of SonarQube. They go over our own client: its OkHttp and Gson don't come along -->
     <dependency>
@@ -160,6 +212,12 @@
       <groupId>org.jvnet.localizer</groupId>
       <artifactId>localizer</artifactId>
       <version>${localizer.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.github.spotbugs</groupId>
+      <artifactId>spotbugs-annotations</artifactId>
+      <version>${spotbugs-annotations.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -219,17 +277,22 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Speaks HTTP/2, which Java's own server does not. Its version is that of the OkHttp that fabric8's client brings -->
+      <!-- Speaks HTTP/2, which Java's own server does not -->
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>mockwebserver</artifactId>
-      <version>${okhttp.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <!-- Makes certificates, for which Java has only a command -->
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>okhttp-tls</artifactId>
-      <version>${okhttp.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- The reference implementation of Zstandard, which writes the layers that tests read -->
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+      <version>${zstd-jni.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

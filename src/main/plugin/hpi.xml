@@ -36,8 +36,7 @@
         <include>org.dmfs:jems2</include>
         <include>org.sonarsource.sonarqube:sonar-ws</include>
         <include>com.google.protobuf:protobuf-java</include>
-        <include>org.apache.commons:commons-compress</include>
-        <include>com.github.luben:zstd-jni</include>
+        <include>io.airlift:aircompressor</include>
       </includes>
     </dependencySet>
   </dependencySets>

@@ -15,11 +15,8 @@
   <l:dependency artifactId="jems2" groupId="org.dmfs" name="jems2" version="2.23.1">
     <l:license name="Apache License, Version 2.0" url="https://www.apache.org/licenses/LICENSE-2.0"/>
   </l:dependency>
-  <l:dependency artifactId="commons-compress" groupId="org.apache.commons" name="commons-compress" version="${commons-compress.version}">
+  <l:dependency artifactId="aircompressor" groupId="io.airlift" name="aircompressor" version="${aircompressor.version}">
     <l:license name="Apache License, Version 2.0" url="https://www.apache.org/licenses/LICENSE-2.0"/>
-  </l:dependency>
-  <l:dependency artifactId="zstd-jni" groupId="com.github.luben" name="zstd-jni" version="${zstd-jni.version}">
-    <l:license name="BSD-2-Clause" url="https://opensource.org/licenses/BSD-2-Clause"/>
   </l:dependency>
   <l:dependency artifactId="sonar-ws" groupId="org.sonarsource.sonarqube" name="SonarQube client" version="${sonar-ws.version}">
     <l:license name="GNU LGPL 3" url="https://www.gnu.org/licenses/lgpl.txt"/>

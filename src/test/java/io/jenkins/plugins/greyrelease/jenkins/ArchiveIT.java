@@ -57,7 +57,7 @@ class ArchiveIT {
 
     @Test
     void itIsSmall() throws IOException {
-        assertThat(Files.size(ARCHIVE)).isLessThan(20L * 1024 * 1024);
+        assertThat(Files.size(ARCHIVE)).isLessThan(12_000_000);
     }
 
     @Test
@@ -65,14 +65,13 @@ class ArchiveIT {
         assertThat(INSIDE.keySet())
                 .containsExactlyInAnyOrder(
                         OWN,
-                        "WEB-INF/lib/commons-compress-1.26.2.jar",
+                        "WEB-INF/lib/aircompressor-2.0.3.jar",
                         "WEB-INF/lib/j2html-1.6.0.jar",
                         "WEB-INF/lib/jems2-2.23.1.jar",
                         "WEB-INF/lib/lib-recur-0.17.1.jar",
                         "WEB-INF/lib/protobuf-java-4.33.2.jar",
                         "WEB-INF/lib/rfc5545-datetime-0.3.jar",
-                        "WEB-INF/lib/sonar-ws-26.2.0.119303.jar",
-                        "WEB-INF/lib/zstd-jni-1.5.7-6.jar");
+                        "WEB-INF/lib/sonar-ws-26.2.0.119303.jar");
     }
 
     @Test
@@ -84,7 +83,7 @@ class ArchiveIT {
                                 entry -> !entry.endsWith("/")
                                         && entry.matches(
                                                 "(hudson|jenkins|org/jenkinsci|org/kohsuke|net/sf|com/cloudbees"
-                                                        + "|com/fasterxml|okhttp3|okio|io/fabric8|groovy|org/codehaus|com/google(?!/protobuf/)|org/snakeyaml)/.*")));
+                                                        + "|com/fasterxml|okhttp3|okio|io/fabric8|groovy|org/codehaus|com/google(?!/protobuf/)|org/snakeyaml|org/apache)/.*")));
     }
 
     @Test

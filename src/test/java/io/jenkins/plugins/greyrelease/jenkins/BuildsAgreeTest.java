@@ -2,12 +2,15 @@ package io.jenkins.plugins.greyrelease.jenkins;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.jenkins.plugins.greyrelease.jenkins.step.HelpFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -16,6 +19,9 @@ import javax.xml.xpath.XPath;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
+import okhttp3.OkHttpClient;
+import org.apache.commons.compress.archivers.tar.TarUtils;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
@@ -40,8 +46,9 @@ class BuildsAgreeTest {
                 "properties/jenkins.version",
                 "properties/j2html.version",
                 "properties/lib-recur.version",
-                "properties/commons-compress.version",
-                "properties/zstd-jni.version")) {
+                "properties/aircompressor.version",
+                "properties/protobuf.version",
+                "properties/sonar-ws.version")) {
             assertThat(text(jenkins, "/project/" + what))
                     .as(what)
                     .isNotEmpty()
@@ -61,6 +68,24 @@ class BuildsAgreeTest {
                 texts(this.jenkins, "/project/dependencies/dependency[not(scope) and not(version)]/artifactId");
 
         assertThat(jenkins).isEqualTo(central);
+    }
+
+    /** The version of an API plugin starts with the version of its library. */
+    @Test
+    void testsRunWithTheLibrariesThatTheRequiredPluginsSupply() {
+        Map<String, Class<?>> supplied = Map.of(
+                "commons-compress-api", TarUtils.class,
+                "commons-lang3-api", StringUtils.class,
+                "jackson2-api", ObjectMapper.class,
+                "kubernetes-client-api", KubernetesClient.class,
+                "okhttp-api", OkHttpClient.class);
+        String pinned = text(central, "/project/properties/plugin.dependencies");
+
+        supplied.forEach((plugin, type) -> {
+            String jar =
+                    type.getProtectionDomain().getCodeSource().getLocation().getPath();
+            assertThat(pinned).contains(plugin + ":" + jar.replaceFirst(".*-(.*)\\.jar", "$1") + "-");
+        });
     }
 
     @Test

@@ -36,7 +36,7 @@ public final class LayerNames implements AutoCloseable {
      * @throws IOException if the bytes ended too early
      */
     public FileTree onto(FileTree below) throws IOException {
-        headers.end();
+        unpacker.end();
         FileTree all = below.copy();
         // what a layer takes away was in those below it, wherever in the layer it says so
         for (Named each : found) {

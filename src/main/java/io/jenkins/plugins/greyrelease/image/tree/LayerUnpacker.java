@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
 final class LayerUnpacker implements AutoCloseable {
     private static final int MAGIC = 4;
     private static final int GZIP = 0x1f8b;
-    private static final int ZSTANDARD = 0x28b52ffd;
 
     private final TarHeaders headers;
     private final ByteArrayOutputStream first = new ByteArrayOutputStream();
@@ -20,8 +19,11 @@ final class LayerUnpacker implements AutoCloseable {
     interface Packing extends AutoCloseable {
         void take(ByteBuffer bytes) throws IOException;
 
+        /** Fails if the compressed data is incomplete. */
+        default void end() throws IOException {}
+
         @Override
-        void close();
+        default void close() {}
     }
 
     LayerUnpacker(TarHeaders headers) {
@@ -41,11 +43,19 @@ final class LayerUnpacker implements AutoCloseable {
         }
     }
 
+    /** Fails if the layer is incomplete. */
+    void end() throws IOException {
+        headers.end();
+        if (packing != null) {
+            packing.end();
+        }
+    }
+
     private Packing packing(int magic) {
         if (magic >>> 16 == GZIP) {
             return new Gunzip(headers);
         }
-        return magic == ZSTANDARD ? new Zstandard(headers) : new Plain(headers);
+        return Zstandard.startsWith(magic) ? new Zstandard(headers) : new Plain(headers);
     }
 
     @Override
@@ -59,11 +69,6 @@ final class LayerUnpacker implements AutoCloseable {
         @Override
         public void take(ByteBuffer bytes) throws IOException {
             headers.take(bytes);
-        }
-
-        @Override
-        public void close() {
-            // nothing is held
         }
     }
 }
