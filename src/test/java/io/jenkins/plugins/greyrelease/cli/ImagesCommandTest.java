@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.jenkins.plugins.greyrelease.cli.bench.ServedRegistries;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.image.build.ImageLabels;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.registry.SampleImage;
-import io.jenkins.plugins.greyrelease.simulator.registry.ServedRegistries;
 import io.jenkins.plugins.greyrelease.simulator.registry.SimulatedNetwork;
 import io.jenkins.plugins.greyrelease.simulator.registry.StandInRegistry;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.harbor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jenkins.plugins.greyrelease.cli.bench.ServedRegistries;
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.http.RetryPolicy;
 import io.jenkins.plugins.greyrelease.http.RetryingClient;
@@ -11,7 +12,6 @@ import io.jenkins.plugins.greyrelease.runtime.LastResort;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import io.jenkins.plugins.greyrelease.simulator.registry.RegistryAccount;
 import io.jenkins.plugins.greyrelease.simulator.registry.ReplicationPolicy;
-import io.jenkins.plugins.greyrelease.simulator.registry.ServedRegistries;
 import io.jenkins.plugins.greyrelease.simulator.registry.SimulatedNetwork;
 import io.jenkins.plugins.greyrelease.simulator.registry.StandInRegistry;
 import java.net.URI;

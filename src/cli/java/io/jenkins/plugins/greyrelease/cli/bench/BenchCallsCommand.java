@@ -1,10 +1,9 @@
 package io.jenkins.plugins.greyrelease.cli.bench;
 
+import io.jenkins.plugins.greyrelease.cli.bench.ApiCallCount.Counted;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
-import io.jenkins.plugins.greyrelease.rehearsal.ApiCallCount;
-import io.jenkins.plugins.greyrelease.rehearsal.ApiCallCount.Counted;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
 import java.io.PrintWriter;

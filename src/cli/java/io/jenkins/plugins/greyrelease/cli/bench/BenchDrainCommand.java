@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.cli.bench;
 
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.disruption.round.RandomRoundTask;
 import io.jenkins.plugins.greyrelease.disruption.round.RoundPlan;
 import io.jenkins.plugins.greyrelease.disruption.round.RoundPlanner;
 import io.jenkins.plugins.greyrelease.disruption.round.RoundTask;

@@ -1,13 +1,12 @@
 package io.jenkins.plugins.greyrelease.cli.bench;
 
+import io.jenkins.plugins.greyrelease.cli.bench.LoadTrial.Look;
+import io.jenkins.plugins.greyrelease.cli.bench.LoadTrial.Result;
+import io.jenkins.plugins.greyrelease.cli.bench.LoadTrial.Scaler;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.hpa.ScalingRules;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.LoadFile;
-import io.jenkins.plugins.greyrelease.rehearsal.scene.LoadTrial;
-import io.jenkins.plugins.greyrelease.rehearsal.scene.LoadTrial.Look;
-import io.jenkins.plugins.greyrelease.rehearsal.scene.LoadTrial.Result;
-import io.jenkins.plugins.greyrelease.rehearsal.scene.LoadTrial.Scaler;
 import io.jenkins.plugins.greyrelease.simulator.controllers.hpa.LoadTrace;
 import java.io.IOException;
 import java.io.PrintWriter;

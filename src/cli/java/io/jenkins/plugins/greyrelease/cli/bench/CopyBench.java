@@ -19,7 +19,6 @@ import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.registry.RegistryTraffic.Amounts;
 import io.jenkins.plugins.greyrelease.simulator.registry.SampleImage;
-import io.jenkins.plugins.greyrelease.simulator.registry.ServedRegistries;
 import io.jenkins.plugins.greyrelease.simulator.registry.SimulatedNetwork;
 import io.jenkins.plugins.greyrelease.simulator.registry.StandInRegistry;
 import java.io.IOException;

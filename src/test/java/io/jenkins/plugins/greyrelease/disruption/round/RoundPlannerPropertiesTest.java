@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.disruption.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jenkins.plugins.greyrelease.cli.bench.RandomRoundTask;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

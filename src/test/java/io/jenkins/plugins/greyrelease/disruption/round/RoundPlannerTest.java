@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.disruption.round;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jenkins.plugins.greyrelease.cli.bench.RandomRoundTask;
 import io.jenkins.plugins.greyrelease.disruption.round.RoundTask.Allowance;
 import io.jenkins.plugins.greyrelease.disruption.round.RoundTask.Node;
 import io.jenkins.plugins.greyrelease.disruption.round.RoundTask.Tenant;

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.image.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jenkins.plugins.greyrelease.cli.bench.ServedRegistries;
 import io.jenkins.plugins.greyrelease.http.Script;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.image.BlobSource;
@@ -18,7 +19,6 @@ import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
-import io.jenkins.plugins.greyrelease.simulator.registry.ServedRegistries;
 import io.jenkins.plugins.greyrelease.simulator.registry.SimulatedNetwork;
 import io.jenkins.plugins.greyrelease.simulator.registry.StandInRegistry;
 import java.io.ByteArrayInputStream;

@@ -3,12 +3,12 @@ package io.jenkins.plugins.greyrelease.jenkins.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jenkins.plugins.greyrelease.cli.bench.ServedRegistries;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.RegistrySpec;
 import io.jenkins.plugins.greyrelease.runtime.LastResort;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import io.jenkins.plugins.greyrelease.simulator.registry.RegistryAccount;
-import io.jenkins.plugins.greyrelease.simulator.registry.ServedRegistries;
 import io.jenkins.plugins.greyrelease.simulator.registry.SimulatedNetwork;
 import io.jenkins.plugins.greyrelease.simulator.registry.StandInRegistry;
 import java.io.IOException;

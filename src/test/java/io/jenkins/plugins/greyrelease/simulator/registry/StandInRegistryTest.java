@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.simulator.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jenkins.plugins.greyrelease.cli.bench.ServedRegistries;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.registry.SimulatedNetwork.Speed;
 import java.io.IOException;

@@ -1,6 +1,9 @@
-package io.jenkins.plugins.greyrelease.simulator.registry;
+package io.jenkins.plugins.greyrelease.cli.bench;
 
 import com.sun.net.httpserver.HttpServer;
+import io.jenkins.plugins.greyrelease.simulator.registry.HttpSite;
+import io.jenkins.plugins.greyrelease.simulator.registry.SimulatedNetwork;
+import io.jenkins.plugins.greyrelease.simulator.registry.StandInRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

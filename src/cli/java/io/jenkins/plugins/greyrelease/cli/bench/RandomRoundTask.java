@@ -1,5 +1,7 @@
-package io.jenkins.plugins.greyrelease.disruption.round;
+package io.jenkins.plugins.greyrelease.cli.bench;
 
+import io.jenkins.plugins.greyrelease.disruption.round.ResourceAmount;
+import io.jenkins.plugins.greyrelease.disruption.round.RoundTask;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.jenkins.plugins.greyrelease.rehearsal.scene;
+package io.jenkins.plugins.greyrelease.cli.bench;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.Deployment;

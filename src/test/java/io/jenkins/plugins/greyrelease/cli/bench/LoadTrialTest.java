@@ -1,11 +1,11 @@
-package io.jenkins.plugins.greyrelease.rehearsal.scene;
+package io.jenkins.plugins.greyrelease.cli.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jenkins.plugins.greyrelease.cli.bench.LoadTrial.Look;
+import io.jenkins.plugins.greyrelease.cli.bench.LoadTrial.Result;
+import io.jenkins.plugins.greyrelease.cli.bench.LoadTrial.Scaler;
 import io.jenkins.plugins.greyrelease.hpa.ScalingRules;
-import io.jenkins.plugins.greyrelease.rehearsal.scene.LoadTrial.Look;
-import io.jenkins.plugins.greyrelease.rehearsal.scene.LoadTrial.Result;
-import io.jenkins.plugins.greyrelease.rehearsal.scene.LoadTrial.Scaler;
 import io.jenkins.plugins.greyrelease.simulator.controllers.hpa.LoadTrace;
 import java.time.Duration;
 import java.util.ArrayList;
