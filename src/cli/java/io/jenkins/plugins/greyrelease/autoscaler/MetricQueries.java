@@ -9,11 +9,6 @@ public interface MetricQueries {
     /** What a query of this app says now; never fails, since what goes wrong is a {@link MetricReading.Failed}. */
     CompletableFuture<MetricReading> read(AutoscaledApp app, ScalingTarget.Query source);
 
-    /** The servers that the policies name, over HTTP; answers come on threads of its own. */
-    static MetricQueries ofPrometheus() {
-        return new PrometheusQueries();
-    }
-
     /** Nobody, for this reason: where time is virtual no real server may be asked. */
     static MetricQueries unanswered(String why) {
         return (app, source) -> CompletableFuture.completedFuture(new MetricReading.Failed(source.name(), why));

@@ -1,93 +1,78 @@
 package io.jenkins.plugins.greyrelease.autoscaler;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.jenkins.plugins.greyrelease.http.BoundedBody;
+import io.jenkins.plugins.greyrelease.http.HttpCaller;
+import io.jenkins.plugins.greyrelease.http.RetryPolicy;
+import io.jenkins.plugins.greyrelease.http.RetryingClient;
+import io.jenkins.plugins.greyrelease.http.ServiceLogin;
+import io.jenkins.plugins.greyrelease.metric.MetricServer;
 import io.jenkins.plugins.greyrelease.metric.Prometheus;
 import io.jenkins.plugins.greyrelease.metric.Prometheus.Series;
+import io.jenkins.plugins.greyrelease.runtime.AdminLog;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
-import io.jenkins.plugins.greyrelease.runtime.Json;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
 
-/** Asks Prometheus servers. One client for all; what goes wrong is a reading that failed, with what came back. */
-final class PrometheusQueries implements MetricQueries {
+/**
+ * Sends the queries of policies to Prometheus. A server that the fleet lists under exactly the same URL is called with
+ * its credentials and CA certificate; any other server is called anonymously.
+ *
+ * @param configured the fleet's servers
+ * @param client for all other servers
+ */
+public record PrometheusQueries(List<MetricServer> configured, RetryingClient client) implements MetricQueries {
+    private static final AdminLog LOG = new AdminLog(PrometheusQueries.class);
+
+    /** Includes the retries, because an app's other policies cannot scale it until the query has ended. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final int LONGEST = 8 << 20;
-    private static final int SHOWN = 200;
 
-    private HttpClient client;
+    private static final RetryPolicy RETRIES =
+            new RetryPolicy(3, Duration.ofMillis(200), Duration.ofSeconds(1), Duration.ofSeconds(1), TIMEOUT);
 
+    /** Reads the sum of all series that the query returns. */
     @Override
     public CompletableFuture<MetricReading> read(AutoscaledApp app, ScalingTarget.Query source) {
-        return read(source);
+        return CompletableFuture.completedFuture(source.server().toString())
+                .thenCompose(url -> new Prometheus(server(url)).current("run the query", source.query()))
+                .handle((series, failure) ->
+                        failure == null ? sum(source, series) : failed(source, Causes.words(failure)))
+                .completeOnTimeout(failed(source, "no answer in time"), TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /** The sum of all series that the query answers with. */
-    CompletableFuture<MetricReading> read(ScalingTarget.Query source) {
-        URI uri = URI.create(source.server() + Prometheus.path(source.query(), Optional.empty()));
-        HttpRequest request = HttpRequest.newBuilder(uri).timeout(TIMEOUT).build();
-        return client().sendAsync(request, BoundedBody.text(LONGEST))
-                .handle((response, failure) -> failure == null
-                        ? answered(source, response)
-                        : failed(source, "no answer: " + Causes.words(failure)));
+    private MetricServer server(String url) {
+        Optional<MetricServer> known =
+                configured.stream().filter(each -> each.url().equals(url)).findFirst();
+        RetryingClient sender = known.map(server -> server.caller().client()).orElse(client);
+        return new MetricServer(
+                url,
+                () -> known.flatMap(PrometheusQueries::credentials).orElseGet(ServiceLogin.Anonymous::new),
+                new HttpCaller("Prometheus", sender.repeating(RETRIES)).quiet());
     }
 
-    /** Made when the first query is asked: it has threads of its own. */
-    private synchronized HttpClient client() {
-        if (client == null) {
-            client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
-        }
-        return client;
-    }
-
-    private static MetricReading answered(ScalingTarget.Query source, HttpResponse<String> response) {
-        if (response.statusCode() != 200) {
-            return failed(source, response.statusCode() + " " + cut(response.body()));
-        }
-        return parsed(source, response.body());
-    }
-
-    /**
-     * Reads an answer.
-     *
-     * <p>Example: a vector of two series, 120 and 80, with a target of 50 for each pod: 4 pods.
-     */
-    static MetricReading parsed(ScalingTarget.Query source, String body) {
+    /** A process that shares a fleet with pipelines may lack their credentials, and must keep scaling without them. */
+    private static Optional<ServiceLogin> credentials(MetricServer server) {
         try {
-            JsonNode response = Json.readTree(body);
-            if (Prometheus.isPartial(response)) {
-                return failed(source, "the response is partial");
-            }
-            JsonNode data = response.path("data");
-            if (!List.of("scalar", "vector").contains(data.path("resultType").asText())) {
-                return failed(source, "the answer is neither a vector nor a scalar: " + cut(body));
-            }
-            if (data.path("result").isEmpty()) {
-                return failed(source, "the query finds no series");
-            }
-            double sum =
-                    Prometheus.read(data).stream().mapToDouble(Series::value).sum();
-            return sum >= 0 && !Double.isInfinite(sum)
-                    ? MetricReading.whole(source.name(), source.target(), sum)
-                    : failed(source, "the answer is " + sum);
-        } catch (JsonProcessingException | NumberFormatException e) {
-            return failed(source, "the answer cannot be read: " + cut(body));
+            return Optional.of(server.login().get());
+        } catch (IllegalStateException e) {
+            LOG.line(Level.FINE, () -> "querying " + server.url() + " anonymously: " + e.getMessage());
+            return Optional.empty();
         }
+    }
+
+    private static MetricReading sum(ScalingTarget.Query source, List<Series> series) {
+        if (series.isEmpty()) {
+            return failed(source, "the query finds no series");
+        }
+        double sum = series.stream().mapToDouble(Series::value).sum();
+        return sum >= 0 && !Double.isInfinite(sum)
+                ? MetricReading.whole(source.name(), source.target(), sum)
+                : failed(source, "the answer is " + sum);
     }
 
     private static MetricReading failed(ScalingTarget.Query source, String why) {
         return new MetricReading.Failed(source.name(), source.server() + ": " + why);
-    }
-
-    private static String cut(String text) {
-        String line = text.replaceAll("\\s+", " ").strip();
-        return line.length() > SHOWN ? line.substring(0, SHOWN) + "…" : line;
     }
 }

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.autoscaler.AutoscaleConfig;
 import io.jenkins.plugins.greyrelease.autoscaler.AutoscaleService;
-import io.jenkins.plugins.greyrelease.autoscaler.MetricQueries;
+import io.jenkins.plugins.greyrelease.autoscaler.PrometheusQueries;
 import io.jenkins.plugins.greyrelease.autoscaler.ScalingPreview;
 import io.jenkins.plugins.greyrelease.cli.option.Connections;
 import io.jenkins.plugins.greyrelease.cli.option.CtrlC;
@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
+import io.jenkins.plugins.greyrelease.metric.MetricServer;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
@@ -72,7 +73,7 @@ final class AutoscaleCommand implements Callable<Integer> {
                     connections.fleet(),
                     scheduler,
                     new RandomIds(),
-                    MetricQueries.ofPrometheus(),
+                    new PrometheusQueries(metricServers(connections), clusters.client(scheduler)),
                     line -> out.println(
                             DateTimeFormatter.ISO_INSTANT.format(scheduler.now().truncatedTo(ChronoUnit.SECONDS)) + " "
                                     + line));
@@ -84,6 +85,13 @@ final class AutoscaleCommand implements Callable<Integer> {
             untilStopped(service);
             return ExitCodes.OK;
         }
+    }
+
+    private static List<MetricServer> metricServers(Connections connections) {
+        return connections.services().metrics().stream()
+                .flatMap(servers -> connections.fleet().members().stream()
+                        .map(member -> servers.of(member.name(), member.spec().idc())))
+                .toList();
     }
 
     /** An app need not run in every cluster, but an app that runs in none is an error in the file. */

@@ -1,11 +1,8 @@
 package io.jenkins.plugins.greyrelease.http;
 
 import java.io.ByteArrayOutputStream;
-import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodySubscriber;
-import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,12 +23,6 @@ public final class BoundedBody implements BodySubscriber<byte[]> {
     BoundedBody(int limit, boolean cut) {
         this.limit = limit;
         this.cut = cut;
-    }
-
-    /** Reads a body as UTF-8 text of at most so many bytes; a longer one is a failure. */
-    public static BodyHandler<String> text(int limit) {
-        return info -> BodySubscribers.mapping(
-                new BoundedBody(limit, false), bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
     @Override

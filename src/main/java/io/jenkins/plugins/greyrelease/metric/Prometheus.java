@@ -96,10 +96,16 @@ public final class Prometheus {
         });
     }
 
-    /** @param type that it must have */
-    private JsonNode data(String doing, HttpAnswer answer, String type) {
+    /** The current values of a query that returns a vector or a scalar. Fails with {@link HttpFailure}. */
+    public CompletableFuture<List<Series>> current(String doing, String query) {
+        return server.get(doing, path(query, Optional.empty()))
+                .thenApply(answer -> read(data(doing, answer, "vector", "scalar")));
+    }
+
+    /** @param types the accepted result types */
+    private JsonNode data(String doing, HttpAnswer answer, String... types) {
         JsonNode response = answer.json();
-        if (isPartial(response)) {
+        if (response.path("isPartial").asBoolean()) {
             throw new HttpFailure(
                     server.caller().system(),
                     doing,
@@ -109,22 +115,17 @@ public final class Prometheus {
                     "check the server's storage nodes");
         }
         JsonNode data = response.path("data");
-        if (!type.equals(data.path("resultType").asText())) {
+        if (!List.of(types).contains(data.path("resultType").asText())) {
             throw unexpected(
                     doing,
-                    "the answer is no " + type + " but '"
+                    "the answer is no " + String.join(" or ", types) + " but '"
                             + data.path("resultType").asText() + "'");
         }
         return data;
     }
 
-    /** Whether VictoriaMetrics has marked a response as incomplete. */
-    public static boolean isPartial(JsonNode response) {
-        return response.path("isPartial").asBoolean();
-    }
-
     /** Where a server answers a query, after its address; see {@link #series}. */
-    public static String path(String query, Optional<Instant> at) {
+    private static String path(String query, Optional<Instant> at) {
         return "/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + COMPLETE
                 + at.map(moment -> "&time=" + moment).orElse("");
     }
@@ -135,7 +136,7 @@ public final class Prometheus {
      * @param data of the answer
      * @throws NumberFormatException if a value is none
      */
-    public static List<Series> read(JsonNode data) {
+    private static List<Series> read(JsonNode data) {
         JsonNode result = data.path("result");
         if ("scalar".equals(data.path("resultType").asText())) {
             return List.of(new Series(Map.of(), number(result.path(1).asText())));

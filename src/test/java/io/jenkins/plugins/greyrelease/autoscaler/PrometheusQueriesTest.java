@@ -3,11 +3,25 @@ package io.jenkins.plugins.greyrelease.autoscaler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.jenkins.plugins.greyrelease.http.HttpCaller;
+import io.jenkins.plugins.greyrelease.http.RetryingClient;
+import io.jenkins.plugins.greyrelease.http.ServiceLogin;
+import io.jenkins.plugins.greyrelease.http.TrustingClients;
+import io.jenkins.plugins.greyrelease.metric.MetricServer;
+import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
+import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PrometheusQueriesTest {
@@ -15,70 +29,114 @@ class PrometheusQueriesTest {
         {"status":"success","data":{"resultType":"vector","result":[
           {"metric":{"pod":"a"},"value":[1767600000.1,"120"]},{"metric":{"pod":"b"},"value":[1767600000.1,"80.5"]}]}}\
         """;
+    private static final MetricReading SUM = MetricReading.whole("requests", 50, 200.5);
 
-    private static ScalingTarget.Query source(int port) {
-        return new ScalingTarget.Query(
-                "requests", URI.create("http://127.0.0.1:" + port), "sum(rate(x{app=\"cart\"}[1m]))", 50);
-    }
+    private final List<Throwable> errors = new CopyOnWriteArrayList<>();
+    private final LiveScheduler scheduler = new LiveScheduler(2, errors::add);
+    private final RetryingClient client =
+            new TrustingClients(HttpClient::newBuilder, scheduler, new RandomIds()).trusting(Optional.empty());
+    private final List<String> queries = new CopyOnWriteArrayList<>();
+    private final List<String> authorizations = new CopyOnWriteArrayList<>();
 
-    private static MetricReading parsed(String body) {
-        return PrometheusQueries.parsed(source(1), body);
-    }
+    /** The statuses of the next responses; afterwards 200. */
+    private final List<Integer> statuses = new CopyOnWriteArrayList<>();
 
-    @Test
-    void aServerIsAskedForTheQueryAndItsSeriesAreAddedUp() throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        StringBuilder asked = new StringBuilder();
+    private volatile String body = VECTOR;
+    private HttpServer server;
+    private String url;
+
+    @BeforeEach
+    void startServer() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/api/v1/query", exchange -> {
-            asked.append(exchange.getRequestURI().getQuery());
-            byte[] body = VECTOR.getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, body.length);
-            exchange.getResponseBody().write(body);
+            queries.add(exchange.getRequestURI().getQuery());
+            authorizations.addAll(exchange.getRequestHeaders().getOrDefault("Authorization", List.of()));
+            byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(statuses.isEmpty() ? 200 : statuses.remove(0), bytes.length);
+            exchange.getResponseBody().write(bytes);
             exchange.close();
         });
         server.start();
-        try {
-            assertThat(new PrometheusQueries()
-                            .read(source(server.getAddress().getPort()))
-                            .join())
-                    .isEqualTo(MetricReading.whole("requests", 50, 200.5));
-            assertThat(asked)
-                    .hasToString("query=sum(rate(x{app=\"cart\"}[1m]))&partial_response=false&deny_partial_response=1");
-        } finally {
-            server.stop(0);
-        }
+        url = "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    @AfterEach
+    void stopServer() {
+        server.stop(0);
+        scheduler.close();
+        assertThat(errors).isEmpty();
     }
 
     @Test
-    void aServerThatRefusesOrIsNotThereIsAFailedReading() throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            byte[] body = "{\"error\":\"parse error\"}".getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(400, body.length);
-            exchange.getResponseBody().write(body);
-            exchange.close();
-        });
-        server.start();
-        int port = server.getAddress().getPort();
-        PrometheusQueries prometheus = new PrometheusQueries();
-        assertThat(failure(prometheus.read(source(port)).join())).contains("400", "parse error");
+    void aServerIsAskedForTheQueryAndItsSeriesAreAddedUp() {
+        assertThat(read()).isEqualTo(SUM);
+        assertThat(queries)
+                .containsExactly("query=sum(rate(x{app=\"cart\"}[1m]))&partial_response=false&deny_partial_response=1");
+    }
+
+    @Test
+    void aServerThatRefusesOrIsNotThereIsAFailedReading() {
+        statuses.add(400);
+        assertThat(failure(returning("{\"error\":\"parse error\"}"))).contains("400", "parse error");
         server.stop(0);
-        assertThat(failure(prometheus.read(source(port)).join())).contains("127.0.0.1:" + port, "no answer");
+        assertThat(failure(read())).contains(url, "no connection");
+    }
+
+    @Test
+    void transientFailuresAreRetriedTwice() {
+        statuses.addAll(List.of(503, 503));
+        assertThat(read()).isEqualTo(SUM);
+        statuses.addAll(List.of(503, 503, 503));
+        assertThat(failure(read())).contains("503");
+    }
+
+    @Test
+    void credentialsGoOnlyToTheUrlThatTheyAreConfiguredFor() {
+        read(configured(url + "/other", () -> new ServiceLogin.Bearer("other")));
+        assertThat(authorizations).isEmpty();
+        read(configured(url + "/", () -> new ServiceLogin.Bearer("token")));
+        assertThat(authorizations).containsExactly("Bearer token");
+    }
+
+    @Test
+    void missingCredentialsDoNotPreventAnAnonymousQuery() {
+        assertThat(read(configured(url, () -> {
+                    throw new IllegalStateException("the credentials are missing");
+                })))
+                .isEqualTo(SUM);
     }
 
     @Test
     void whatIsNoFigureIsAFailedReading() {
-        assertThat(failure(parsed("{\"data\":{\"resultType\":\"vector\",\"result\":[]}}")))
+        assertThat(failure(returning("{\"data\":{\"resultType\":\"vector\",\"result\":[]}}")))
                 .contains("no series");
-        assertThat(failure(parsed("{\"data\":{\"resultType\":\"scalar\",\"result\":[1,\"NaN\"]}}")))
+        assertThat(failure(returning("{\"data\":{\"resultType\":\"scalar\",\"result\":[1,\"NaN\"]}}")))
                 .contains("NaN");
-        assertThat(failure(parsed("{\"data\":{\"resultType\":\"matrix\",\"result\":[1]}}")))
-                .contains("neither");
-        assertThat(failure(parsed("{\"isPartial\":true,\"data\":{\"resultType\":\"scalar\",\"result\":[1,\"7\"]}}")))
+        assertThat(failure(returning("{\"data\":{\"resultType\":\"scalar\",\"result\":[1,\"many\"]}}")))
+                .contains("many");
+        assertThat(failure(returning("{\"data\":{\"resultType\":\"matrix\",\"result\":[1]}}")))
+                .contains("matrix");
+        assertThat(failure(returning("{\"isPartial\":true,\"data\":{\"resultType\":\"scalar\",\"result\":[1,\"7\"]}}")))
                 .contains("partial");
-        assertThat(failure(parsed("<html>"))).contains("cannot be read");
-        assertThat(parsed("{\"data\":{\"resultType\":\"scalar\",\"result\":[1,\"75\"]}}"))
+        assertThat(failure(returning("<html>"))).contains("JSON", "<html>");
+        assertThat(returning("{\"data\":{\"resultType\":\"scalar\",\"result\":[1,\"75\"]}}"))
                 .isEqualTo(MetricReading.whole("requests", 50, 75));
+    }
+
+    private MetricServer configured(String address, Supplier<ServiceLogin> login) {
+        return new MetricServer(address, login, new HttpCaller("Prometheus", client));
+    }
+
+    private MetricReading returning(String response) {
+        body = response;
+        return read();
+    }
+
+    private MetricReading read(MetricServer... configured) {
+        var query = new ScalingTarget.Query("requests", URI.create(url), "sum(rate(x{app=\"cart\"}[1m]))", 50);
+        return new PrometheusQueries(List.of(configured), client)
+                .read(null, query)
+                .join();
     }
 
     private static String failure(MetricReading reading) {

@@ -53,11 +53,12 @@ class HttpCallerTest {
     }
 
     @Test
-    void aTextThatIsLongerThanItMayBeIsAFailure() {
+    void aBodyThatIsLongerThanItMayBeIsAFailure() {
         script.answer(200, "12345").answer(200, "123456");
-        assertThat(end(script.sendAsync(get().build(), BoundedBody.text(5))).body())
-                .isEqualTo("12345");
-        assertThatThrownBy(() -> end(script.sendAsync(get().build(), BoundedBody.text(5))))
+        assertThat(end(script.sendAsync(get().build(), info -> new BoundedBody(5, false)))
+                        .body())
+                .hasSize(5);
+        assertThatThrownBy(() -> end(script.sendAsync(get().build(), info -> new BoundedBody(5, false))))
                 .hasMessageContaining("the answer has more than 5 bytes");
     }
 
