@@ -5,7 +5,6 @@ import io.jenkins.plugins.greyrelease.cli.option.CheckOptions;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TaskOptions;
 import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
-import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceSpec;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -43,7 +42,7 @@ final class CapacityCommand implements Callable<Integer> {
             description = "With --apply: begins without the question that 'confirm: true' in the fleet.yaml asks for.")
     private boolean begin;
 
-    private final TaskOptions options = new TaskOptions(CapacityAdviceSpec.CAPACITY_ADVICE, Set.of("clusters"));
+    private final TaskOptions options = new TaskOptions(CapacityAdviceArgs.SPEC, Set.of("clusters"));
 
     /** Called by the parser with this command. */
     @Spec

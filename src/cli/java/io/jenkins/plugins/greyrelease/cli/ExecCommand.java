@@ -5,7 +5,6 @@ import io.jenkins.plugins.greyrelease.cli.option.AppOption;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TaskOptions;
 import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
-import io.jenkins.plugins.greyrelease.step.pod.PodExecSpec;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +39,7 @@ final class ExecCommand implements Callable<Integer> {
     private AppOption app;
 
     private final TaskOptions options =
-            new TaskOptions(PodExecSpec.POD_EXEC, Set.of("app", "namespace", "clusters", "command"));
+            new TaskOptions(PodExecArgs.SPEC, Set.of("app", "namespace", "clusters", "command"));
 
     @Parameters(
             arity = "1..*",

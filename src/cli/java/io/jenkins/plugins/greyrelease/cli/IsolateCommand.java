@@ -12,7 +12,6 @@ import io.jenkins.plugins.greyrelease.disruption.IsolatedPod;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
 import io.jenkins.plugins.greyrelease.release.overview.Asked;
 import io.jenkins.plugins.greyrelease.step.pod.IsolatePodArgs;
-import io.jenkins.plugins.greyrelease.step.pod.IsolatePodSpec;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.ZoneId;
@@ -52,8 +51,7 @@ final class IsolateCommand implements Callable<Integer> {
     @Mixin
     private AppOption app;
 
-    private final TaskOptions options =
-            new TaskOptions(IsolatePodSpec.ISOLATE_POD, Set.of("app", "namespace", "clusters"));
+    private final TaskOptions options = new TaskOptions(IsolatePodArgs.SPEC, Set.of("app", "namespace", "clusters"));
 
     @Option(
             names = "--list",

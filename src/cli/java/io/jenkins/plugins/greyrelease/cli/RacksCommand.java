@@ -5,7 +5,6 @@ import io.jenkins.plugins.greyrelease.cli.option.CheckOptions;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TaskOptions;
 import io.jenkins.plugins.greyrelease.step.node.RackSpreadArgs;
-import io.jenkins.plugins.greyrelease.step.node.RackSpreadSpec;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -41,7 +40,7 @@ final class RacksCommand implements Callable<Integer> {
             description = "With --apply: begins without the question that 'confirm: true' in the fleet.yaml asks for.")
     private boolean begin;
 
-    private final TaskOptions options = new TaskOptions(RackSpreadSpec.RACK_SPREAD, Set.of("clusters"));
+    private final TaskOptions options = new TaskOptions(RackSpreadArgs.SPEC, Set.of("clusters"));
 
     /** Called by the parser with this command. */
     @Spec

@@ -10,7 +10,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec.Param;
 import io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec.Type;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Symbols;
-import io.jenkins.plugins.greyrelease.step.release.RollbackSpec;
+import io.jenkins.plugins.greyrelease.step.release.RollbackArgs;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -124,7 +124,7 @@ record Arguments(Map<String, Object> named, StepBody body, List<String> unknown)
                 problems.add(spec.unknownParameter(name));
             } else if (value != null) {
                 checked.put(name, param == null ? value : fit(param, value, problems));
-            } else if (RollbackSpec.isRelease(spec.name(), name)) {
+            } else if (RollbackArgs.isRelease(spec.name(), name)) {
                 checked.put(name, "");
             }
         });

@@ -41,7 +41,7 @@ import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs;
 import io.jenkins.plugins.greyrelease.step.approval.VoteRequest;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
-import io.jenkins.plugins.greyrelease.step.pod.PodExecSpec;
+import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -258,7 +258,7 @@ final class PipelineHost extends StepHost {
         } else if (step().equals(StepCatalog.JIRA_CHANGE)) {
             assume("the ticket", "it is there, with the status that is asked for");
             context().assumed();
-        } else if (step().equals(PodExecSpec.POD_EXEC)) {
+        } else if (step().equals(PodExecArgs.SPEC)) {
             assume("the command in pods", "it succeeds and writes nothing");
             context().assumed();
         }

@@ -1,5 +1,9 @@
 package io.jenkins.plugins.greyrelease.step;
 
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.APP;
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.FAIL_ON_UNSTABLE;
+
+import io.jenkins.plugins.greyrelease.plan.BatchSize;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,10 +11,14 @@ import java.util.Map;
 
 /** The release of one app that a step proposes. */
 public final class ProposedRelease {
-    private static final String NAMESPACE = "namespace";
-    private static final String CLUSTERS = "clusters";
-    private static final String BATCHES = "batches";
-    private static final String FAIL_ON_UNSTABLE = CheckParameters.FAIL_ON_UNSTABLE.name();
+    private static final List<Object> DEFAULT_BATCHES = List.of(1, "rest");
+
+    public static final Parameter<String> NAMESPACE =
+            CommonParameters.NAMESPACE.ifAbsent("all; with 'apply', default").help("Only apps of this namespace.");
+    public static final Parameter<List<String>> CLUSTERS = CommonParameters.CLUSTERS.ifAbsent("all");
+    public static final Parameter<List<BatchSize>> BATCHES = Parameter.batches("batches", "Batches")
+            .byDefault(DEFAULT_BATCHES)
+            .help("The batches of the release that 'apply' begins.");
 
     private ProposedRelease() {}
 
@@ -25,16 +33,14 @@ public final class ProposedRelease {
     public static Map<String, Object> of(ArgumentReader own, String app, Map<String, Object> patch) {
         int slash = app.indexOf('/');
         Map<String, Object> arguments = new LinkedHashMap<>();
-        arguments.put("app", app.substring(slash + 1));
-        arguments.put(
-                NAMESPACE,
-                slash > 0 ? app.substring(0, slash) : own.text(NAMESPACE).orElse("default"));
+        arguments.put(APP.name(), app.substring(slash + 1));
+        arguments.put(NAMESPACE.name(), slash > 0 ? app.substring(0, slash) : own.get(CommonParameters.NAMESPACE));
         if (own.has(CLUSTERS)) {
-            arguments.put(CLUSTERS, own.value(CLUSTERS));
+            arguments.put(CLUSTERS.name(), own.value(CLUSTERS));
         }
-        arguments.put(BATCHES, own.has(BATCHES) ? own.value(BATCHES) : new ArrayList<>(List.of(1, "rest")));
+        arguments.put(BATCHES.name(), own.has(BATCHES) ? own.value(BATCHES) : new ArrayList<>(DEFAULT_BATCHES));
         if (own.has(FAIL_ON_UNSTABLE)) {
-            arguments.put(FAIL_ON_UNSTABLE, own.value(FAIL_ON_UNSTABLE));
+            arguments.put(FAIL_ON_UNSTABLE.name(), own.value(FAIL_ON_UNSTABLE));
         }
         arguments.put("patch", patch);
         return arguments;

@@ -4,79 +4,84 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A step's name and parameters. Arguments are checked against it, and the documentation is generated from it.
+ * The declaration of a step. Arguments are checked against it, and forms and help are generated from it.
  *
  * @param name as a Jenkinsfile has it
+ * @param title what the step does, such as {@code release an app in batches}
  * @param help one sentence
- * @param sole the parameter for a single unnamed argument
  * @param parameters in the order they are documented
- * @param takesBlock whether a block may follow
- * @param needsBlock whether it must
+ * @param first the optional parameters that forms show outside the advanced section
+ * @param sole the parameter for a single unnamed argument
  */
 public record StepSpec(
         String name,
+        String title,
         String help,
+        List<Parameter<?>> parameters,
+        List<Parameter<?>> first,
         Optional<String> sole,
-        List<Parameter> parameters,
-        boolean takesBlock,
-        boolean needsBlock) {
+        Block block) {
 
-    public StepSpec {
-        parameters = List.copyOf(parameters);
+    /** Whether a block follows the call. */
+    public enum Block {
+        NONE,
+        OPTIONAL,
+        REQUIRED
     }
 
-    /** @param block whether a block must follow; if not, none may */
-    public StepSpec(String name, String help, Optional<String> sole, List<Parameter> parameters, boolean block) {
-        this(name, help, sole, parameters, block, block);
+    /** Starts a declaration; the methods that refine it return copies. */
+    public static StepSpec of(String name, String title) {
+        return new StepSpec(name, title, "", List.of(), List.of(), Optional.empty(), Block.NONE);
+    }
+
+    public StepSpec help(String text) {
+        return new StepSpec(name, title, text, parameters, first, sole, block);
+    }
+
+    public StepSpec parameters(Parameter<?>... all) {
+        return new StepSpec(name, title, help, List.of(all), first, sole, block);
+    }
+
+    public StepSpec first(Parameter<?>... common) {
+        return new StepSpec(name, title, help, parameters, List.of(common), sole, block);
+    }
+
+    public StepSpec sole(Parameter<?> unnamed) {
+        return new StepSpec(name, title, help, parameters, first, Optional.of(unnamed.name()), block);
+    }
+
+    public StepSpec block(Block use) {
+        return new StepSpec(name, title, help, parameters, first, sole, use);
+    }
+
+    public boolean takesBlock() {
+        return block != Block.NONE;
+    }
+
+    public boolean needsBlock() {
+        return block == Block.REQUIRED;
+    }
+
+    /** Whether forms show the parameter outside the advanced section. */
+    public boolean isFirst(Parameter<?> parameter) {
+        return parameter.isRequired() || first.contains(parameter);
     }
 
     /** Why a block that is there is of no use; empty: it is. */
     public Optional<String> idleBlock(boolean hasBlock, StepTask task) {
-        return hasBlock && takesBlock && !needsBlock && !task.usesBlock()
+        return hasBlock && block == Block.OPTIONAL && !task.usesBlock()
                 ? Optional.of(name + ": with these arguments its block is of no use; take it out")
                 : Optional.empty();
     }
 
     /** Whether the parameter for a single unnamed argument may also be left out. */
     public boolean hasOptionalSole() {
-        return parameters.stream().anyMatch(each -> !each.required() && sole.equals(Optional.of(each.name())));
+        return parameters.stream().anyMatch(each -> !each.isRequired() && sole.equals(Optional.of(each.name())));
     }
 
     /** The parameters' names, in order. */
     public List<String> names() {
         return parameters.stream().map(Parameter::name).toList();
-    }
-
-    /**
-     * One parameter.
-     *
-     * @param name as a Jenkinsfile has it
-     * @param type what it takes
-     * @param required whether it must be given
-     * @param otherwise the default, in words or as a value; empty for a required one
-     * @param choices the allowed words, the default first; empty: other values are allowed
-     * @param help one sentence
-     */
-    public record Parameter(
-            String name, Type type, boolean required, String otherwise, List<String> choices, String help) {
-        public Parameter {
-            choices = List.copyOf(choices);
-        }
-
-        /** A required parameter. */
-        public static Parameter required(String name, Type type, String help) {
-            return new Parameter(name, type, true, "", List.of(), help);
-        }
-
-        /** An optional parameter. */
-        public static Parameter optional(String name, Type type, String otherwise, String help) {
-            return new Parameter(name, type, false, otherwise, List.of(), help);
-        }
-
-        /** A choice of words, of which the first is the default. */
-        public static Parameter choice(String name, List<String> choices, String help) {
-            return new Parameter(name, Type.TEXT, false, choices.get(0), choices, help);
-        }
     }
 
     /** The type of a parameter's value. */

@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.cli.option.ReleaseOptions;
-import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ class RunParametersTest {
         private ReleaseOptions release;
     }
 
-    static Stream<Parameter> parameters() {
+    static Stream<Parameter<?>> parameters() {
         return StepCatalog.CANARY_BATCH.parameters().stream();
     }
 
@@ -40,7 +40,7 @@ class RunParametersTest {
      * Without those that say where it goes: {@code --app} and {@code --clusters} are options of other commands too. A
      * plan has all parameters.
      */
-    static Stream<Parameter> thoseAboutTheRelease() {
+    static Stream<Parameter<?>> thoseAboutTheRelease() {
         return parameters()
                 .filter(each -> !List.of("app", "namespace", "clusters", "plan").contains(each.name()));
     }
@@ -50,7 +50,7 @@ class RunParametersTest {
     }
 
     /** Some value that is not what holds if none is given. */
-    private static String other(Parameter parameter) {
+    private static String other(Parameter<?> parameter) {
         if (parameter.name().equals("patch")) {
             return "{spec: {template: {spec: {priorityClassName: high}}}}";
         }
@@ -81,7 +81,7 @@ class RunParametersTest {
 
     @ParameterizedTest
     @MethodSource("parameters")
-    void eachParameterIsAnOption(Parameter parameter) {
+    void eachParameterIsAnOption(Parameter<?> parameter) {
         // a namespace is said before the app's name
         String name = parameter.name().equals("namespace") ? "app" : parameter.name();
         assertThat(new CommandLine(new RunCommand()).getCommandSpec().optionsMap())
@@ -90,7 +90,7 @@ class RunParametersTest {
 
     @ParameterizedTest
     @MethodSource("thoseAboutTheRelease")
-    void eachOptionMeansWhatItsParameterMeans(Parameter parameter) {
+    void eachOptionMeansWhatItsParameterMeans(Parameter<?> parameter) {
         Map<String, String> usual = new HashMap<>(Map.of("image", "cart:2", "batches", "1,rest"));
         Map<String, String> given = new HashMap<>(usual);
         given.putAll(TOGETHER.getOrDefault(parameter.name(), Map.of()));

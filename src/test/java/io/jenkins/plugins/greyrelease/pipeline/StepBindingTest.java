@@ -16,7 +16,7 @@ import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.step.PipelineValues;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import io.jenkins.plugins.greyrelease.step.release.RollbackSpec;
+import io.jenkins.plugins.greyrelease.step.release.RollbackArgs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -270,7 +270,7 @@ class StepBindingTest {
         plain.entrySet()
                 .removeIf(each -> each.getValue() instanceof String text
                         && text.isBlank()
-                        && !RollbackSpec.isRelease(spec.name(), each.getKey()));
+                        && !RollbackArgs.isRelease(spec.name(), each.getKey()));
         plain.replaceAll((name, value) -> value instanceof String text ? text.strip() : value);
         return Optional.of(plain);
     }

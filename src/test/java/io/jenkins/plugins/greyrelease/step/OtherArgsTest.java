@@ -94,7 +94,7 @@ class OtherArgsTest {
                         "dryRun");
         assertThat(StepCatalog.CANARY_BATCH.parameters())
                 .allMatch(p ->
-                        !p.help().isBlank() && p.required() == p.otherwise().isEmpty()
+                        !p.help().isBlank() && p.isRequired() == p.otherwise().isEmpty()
                                 || List.of("image", "manifest").contains(p.name()));
     }
 }

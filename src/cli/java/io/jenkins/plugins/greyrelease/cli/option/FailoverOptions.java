@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.cli.option;
 
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
-import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverSpec;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,7 @@ import picocli.CommandLine.Spec;
 /** What moves where: an option for each parameter of {@code clusterFailover}. */
 public final class FailoverOptions {
     private final TaskOptions options =
-            new TaskOptions(ClusterFailoverSpec.CLUSTER_FAILOVER, Set.of(ClusterFailoverSpec.DRY_RUN));
+            new TaskOptions(ClusterFailoverArgs.SPEC, Set.of(ClusterFailoverArgs.DRY_RUN.name()));
     private CommandSpec spec;
 
     @Option(names = "--plan", description = "Only says where each app would go, and which cannot.")
@@ -70,7 +69,7 @@ public final class FailoverOptions {
             CheckOptions.commandIsThere(spec, "--traffic", traffic);
         }
         Map<String, Object> given = options.given();
-        given.put(ClusterFailoverSpec.DRY_RUN, plan);
+        given.put(ClusterFailoverArgs.DRY_RUN.name(), plan);
         return ClusterFailoverArgs.from(given);
     }
 }

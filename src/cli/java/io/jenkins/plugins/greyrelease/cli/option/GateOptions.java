@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.cli.option;
 
 import io.jenkins.plugins.greyrelease.step.gate.MetricGateArgs;
-import io.jenkins.plugins.greyrelease.step.gate.MetricGateSpec;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -16,7 +15,7 @@ public final class GateOptions {
     /** Without sense for a time that has passed. */
     private static final Set<String> ONLY_IN_RELEASES = Set.of("dryRun");
 
-    private final TaskOptions options = new TaskOptions(MetricGateSpec.METRIC_GATE, ONLY_IN_RELEASES);
+    private final TaskOptions options = new TaskOptions(MetricGateArgs.SPEC, ONLY_IN_RELEASES);
 
     private CommandSpec spec;
 

@@ -1,7 +1,7 @@
 package io.jenkins.plugins.greyrelease.cli.option;
 
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +21,7 @@ final class ParameterOption {
     }
 
     /** Its option, with the parameter's own help; without a value if the parameter is true or false. */
-    static OptionSpec of(Parameter parameter, StepSpec step) {
+    static OptionSpec of(Parameter<?> parameter, StepSpec step) {
         OptionSpec.Builder option = OptionSpec.builder(name(parameter.name())).description(help(parameter, step));
         return switch (parameter.type()) {
             case BOOLEAN -> option.type(Boolean.class).arity("0").build();
@@ -41,7 +41,7 @@ final class ParameterOption {
         };
     }
 
-    private static String label(Parameter parameter) {
+    private static String label(Parameter<?> parameter) {
         return switch (parameter.type()) {
             case BATCHES -> "SIZE[,SIZE...]";
             case AMOUNT -> "AMOUNT";
@@ -54,12 +54,12 @@ final class ParameterOption {
     }
 
     /** Other parameters that the help names are options here, and a percent sign is the parser's own. */
-    private static String help(Parameter parameter, StepSpec step) {
+    private static String help(Parameter<?> parameter, StepSpec step) {
         String help = parameter.help();
         for (String other : step.names()) {
             help = help.replace("'" + other + "'", name(other));
         }
-        boolean says = !parameter.required() && !parameter.otherwise().isEmpty() && parameter.type() != Type.BOOLEAN;
+        boolean says = !parameter.isRequired() && !parameter.otherwise().isEmpty() && parameter.type() != Type.BOOLEAN;
         return (says ? help + " Default: " + parameter.otherwise() + "." : help).replace("%", "%%");
     }
 }

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.cli.option;
 
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import io.jenkins.plugins.greyrelease.step.release.BlueGreenSpec;
+import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class ReleaseOptions {
     @Spec(Spec.Target.MIXEE)
     void setSpec(CommandSpec command) {
         spec = command;
-        for (StepSpec step : List.of(StepCatalog.CANARY_BATCH, BlueGreenSpec.BLUE_GREEN)) {
+        for (StepSpec step : List.of(StepCatalog.CANARY_BATCH, CanaryBatchArgs.BLUE_GREEN)) {
             step.parameters().stream()
                     .filter(parameter -> !ELSEWHERE.contains(parameter.name()))
                     .filter(parameter -> !options.containsKey(parameter.name()))
@@ -91,7 +91,8 @@ public final class ReleaseOptions {
             throw new ParameterException(
                     spec.commandLine(), "--earlier does not go together with --image, --manifest, --config or --patch");
         }
-        StepSpec chosen = back ? StepCatalog.ROLLBACK : blueGreen ? BlueGreenSpec.BLUE_GREEN : StepCatalog.CANARY_BATCH;
+        StepSpec chosen =
+                back ? StepCatalog.ROLLBACK : blueGreen ? CanaryBatchArgs.BLUE_GREEN : StepCatalog.CANARY_BATCH;
         if (blueGreen && (back || given("batches") != null)) {
             throw new ParameterException(
                     spec.commandLine(),

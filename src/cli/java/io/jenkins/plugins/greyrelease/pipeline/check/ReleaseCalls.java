@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.pipeline.check;
 
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceSpec;
+import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import io.jenkins.plugins.greyrelease.step.node.RackSpreadSpec;
+import io.jenkins.plugins.greyrelease.step.node.RackSpreadArgs;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -117,7 +117,7 @@ public final class ReleaseCalls {
         private void collect(StepSpec step, MethodCallExpression call) {
             if (ReleaseRequest.isNew(step)) {
                 calls.add(new Call(namespace(call), literal(call, "app")));
-            } else if (step == CapacityAdviceSpec.CAPACITY_ADVICE || step == RackSpreadSpec.RACK_SPREAD) {
+            } else if (step == CapacityAdviceArgs.SPEC || step == RackSpreadArgs.SPEC) {
                 // These steps release the app that 'apply' names, with or without its namespace.
                 SyntaxTrees.named(call, "apply")
                         .map(app -> SyntaxTrees.text(app).map(name -> name.substring(name.indexOf('/') + 1)))

@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.pipeline.plugin;
 
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import io.jenkins.plugins.greyrelease.step.node.NodeLabelsSpec;
-import io.jenkins.plugins.greyrelease.step.node.RackSpreadSpec;
+import io.jenkins.plugins.greyrelease.step.node.NodeLabelsArgs;
+import io.jenkins.plugins.greyrelease.step.node.RackSpreadArgs;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,8 +11,8 @@ import java.util.TreeMap;
 public final class DryRunResult {
     /** Steps that return lists; a pipeline goes through these, and there is nothing in them. */
     private static final Map<String, List<String>> LISTS = Map.of(
-            NodeLabelsSpec.NODE_LABELS.name(), List.of("changes", "unknown"),
-            RackSpreadSpec.RACK_SPREAD.name(), List.of("apps"));
+            NodeLabelsArgs.SPEC.name(), List.of("changes", "unknown"),
+            RackSpreadArgs.SPEC.name(), List.of("apps"));
 
     private DryRunResult() {}
 

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.pipeline.plugin;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
 import io.jenkins.plugins.greyrelease.step.release.PatchArgument;
@@ -40,13 +41,17 @@ public final class UnknownFiles {
         }
         arguments.keySet().removeAll(files.keySet());
         ArgumentReader rest = new ArgumentReader(step, arguments);
-        boolean nothingLeft = CHANGES.stream().noneMatch(rest::has);
+        List<String> left = step.parameters().stream()
+                .filter(rest::has)
+                .map(Parameter::name)
+                .toList();
+        boolean nothingLeft = CHANGES.stream().noneMatch(left::contains);
         files.values()
                 .forEach(file -> file.assume(
                         nothingLeft
                                 ? "it is missing, so a placeholder change is released"
                                 : "it is missing, so the release runs without it"));
-        if (!rest.has("image") && !rest.has("config")) {
+        if (!left.contains("image") && !left.contains("config")) {
             arguments.remove("container");
         }
         if (nothingLeft) {

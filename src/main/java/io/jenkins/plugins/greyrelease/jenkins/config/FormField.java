@@ -1,11 +1,10 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
-import io.jenkins.plugins.greyrelease.step.catalog.StepForms;
-import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverSpec;
+import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -16,9 +15,9 @@ public final class FormField {
     private static final Pattern FURTHER_CASE = Pattern.compile("[;；]");
 
     private final StepSpec spec;
-    private final Parameter parameter;
+    private final Parameter<?> parameter;
 
-    private FormField(StepSpec spec, Parameter parameter) {
+    private FormField(StepSpec spec, Parameter<?> parameter) {
         this.spec = spec;
         this.parameter = parameter;
     }
@@ -30,7 +29,7 @@ public final class FormField {
      */
     public static List<FormField> of(StepSpec spec, boolean first) {
         return spec.parameters().stream()
-                .filter(parameter -> StepForms.isFirst(spec, parameter) == first)
+                .filter(parameter -> spec.isFirst(parameter) == first)
                 .map(parameter -> new FormField(spec, parameter))
                 .toList();
     }
@@ -50,7 +49,7 @@ public final class FormField {
     }
 
     public String getLabel() {
-        return Language.current().say(StepForms.label(spec, parameter));
+        return Language.current().say(parameter.label());
     }
 
     /** What counts if nothing is typed; or an example of what has to be typed. */
@@ -70,8 +69,8 @@ public final class FormField {
     /** A text about a step. Names of parameters become the labels of their fields: the form shows no names. */
     public static String inForm(StepSpec spec, String english, Language language) {
         String text = language.of(english);
-        for (Parameter each : spec.parameters()) {
-            text = text.replace("'" + each.name() + "'", "“" + language.say(StepForms.label(spec, each)) + "”");
+        for (Parameter<?> each : spec.parameters()) {
+            text = text.replace("'" + each.name() + "'", "“" + language.say(each.label()) + "”");
         }
         return text;
     }
@@ -121,8 +120,8 @@ public final class FormField {
 
     /** Which names these are. Other steps than a failover mean registries or versions by 'from' and 'to'. */
     public String getPicker() {
-        boolean site = spec.equals(ClusterFailoverSpec.CLUSTER_FAILOVER)
-                && Set.of("from", "to").contains(parameter.name());
+        boolean site =
+                spec.equals(ClusterFailoverArgs.SPEC) && Set.of("from", "to").contains(parameter.name());
         return site ? "clusters" : parameter.name();
     }
 

@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.freestyle;
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.jenkins.step.CapacityAdviceStep;
 import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
-import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceSpec;
+import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
@@ -33,7 +33,7 @@ public final class CapacityAdviceBuilder extends TaskBuilder {
     public static class DescriptorImpl extends StepBuilderDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(CapacityAdviceSpec.CAPACITY_ADVICE);
+            super(CapacityAdviceArgs.SPEC);
         }
     }
 }

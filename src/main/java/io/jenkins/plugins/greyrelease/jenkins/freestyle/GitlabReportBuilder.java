@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.freestyle;
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.jenkins.step.GitlabReportStep;
 import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
-import io.jenkins.plugins.greyrelease.step.gitlab.GitlabReportSpec;
+import io.jenkins.plugins.greyrelease.step.gitlab.GitlabReportArgs;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
@@ -33,7 +33,7 @@ public final class GitlabReportBuilder extends TaskBuilder {
     public static class DescriptorImpl extends StepBuilderDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(GitlabReportSpec.GITLAB_REPORT);
+            super(GitlabReportArgs.SPEC);
         }
     }
 }

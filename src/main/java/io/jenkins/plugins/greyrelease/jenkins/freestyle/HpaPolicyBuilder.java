@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.freestyle;
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import io.jenkins.plugins.greyrelease.jenkins.step.HpaPolicyStep;
-import io.jenkins.plugins.greyrelease.step.hpa.HpaPolicySpec;
+import io.jenkins.plugins.greyrelease.step.hpa.HpaPolicyArgs;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
@@ -33,7 +33,7 @@ public final class HpaPolicyBuilder extends TaskBuilder {
     public static class DescriptorImpl extends StepBuilderDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(HpaPolicySpec.HPA_POLICY);
+            super(HpaPolicyArgs.SPEC);
         }
     }
 }

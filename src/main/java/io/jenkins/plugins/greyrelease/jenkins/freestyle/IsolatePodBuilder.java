@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.freestyle;
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import io.jenkins.plugins.greyrelease.jenkins.step.IsolatePodStep;
-import io.jenkins.plugins.greyrelease.step.pod.IsolatePodSpec;
+import io.jenkins.plugins.greyrelease.step.pod.IsolatePodArgs;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
@@ -33,7 +33,7 @@ public final class IsolatePodBuilder extends TaskBuilder {
     public static class DescriptorImpl extends StepBuilderDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(IsolatePodSpec.ISOLATE_POD);
+            super(IsolatePodArgs.SPEC);
         }
     }
 }

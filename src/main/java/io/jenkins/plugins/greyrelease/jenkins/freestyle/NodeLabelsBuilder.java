@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.freestyle;
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import io.jenkins.plugins.greyrelease.jenkins.step.NodeLabelsStep;
-import io.jenkins.plugins.greyrelease.step.node.NodeLabelsSpec;
+import io.jenkins.plugins.greyrelease.step.node.NodeLabelsArgs;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
@@ -33,7 +33,7 @@ public final class NodeLabelsBuilder extends TaskBuilder {
     public static class DescriptorImpl extends StepBuilderDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(NodeLabelsSpec.NODE_LABELS);
+            super(NodeLabelsArgs.SPEC);
         }
     }
 }

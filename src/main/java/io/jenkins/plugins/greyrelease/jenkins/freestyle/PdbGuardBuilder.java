@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.freestyle;
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import io.jenkins.plugins.greyrelease.jenkins.step.PdbGuardStep;
-import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardSpec;
+import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardArgs;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
@@ -33,7 +33,7 @@ public final class PdbGuardBuilder extends TaskBuilder {
     public static class DescriptorImpl extends StepBuilderDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(PdbGuardSpec.PDB_GUARD);
+            super(PdbGuardArgs.SPEC);
         }
     }
 }

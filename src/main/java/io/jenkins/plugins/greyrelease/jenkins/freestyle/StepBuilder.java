@@ -6,7 +6,6 @@ import hudson.tasks.Builder;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.catalog.StepForms;
 
 /**
  * A build step of freestyle jobs with the arguments of a Pipeline step. Each has a class of its own, since jobs store
@@ -29,7 +28,7 @@ public abstract class StepBuilder extends Builder {
         @Override
         public String getDisplayName() {
             Language language = Language.current();
-            return language.say("Grey Release: {0}", language.say(StepForms.title(spec)));
+            return language.say("Grey Release: {0}", language.say(spec.title()));
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
-import io.jenkins.plugins.greyrelease.step.release.RollbackSpec;
+import io.jenkins.plugins.greyrelease.step.release.RollbackArgs;
 import java.util.List;
 import java.util.Map;
 
@@ -95,7 +95,7 @@ final class SavedUndertaking {
     }
 
     boolean isRollback() {
-        return RollbackSpec.ROLLBACK.name().equals(step);
+        return RollbackArgs.SPEC.name().equals(step);
     }
 
     /** The outcome, if it has ended. */

@@ -2,15 +2,13 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.release.BlueGreenSpec;
+import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/**
- * {@code blueGreen}: all requests are switched at once; what each argument means says {@link BlueGreenSpec#BLUE_GREEN}.
- */
+/** {@code blueGreen}: all requests are switched at once; see {@link CanaryBatchArgs#BLUE_GREEN}. */
 public final class BlueGreenStep extends NewVersionStep {
 
     /** No argument is needed where the job has defaults. */
@@ -21,7 +19,7 @@ public final class BlueGreenStep extends NewVersionStep {
 
     @Override
     public StepSpec spec() {
-        return BlueGreenSpec.BLUE_GREEN;
+        return CanaryBatchArgs.BLUE_GREEN;
     }
 
     public Object getHold() {
@@ -38,7 +36,7 @@ public final class BlueGreenStep extends NewVersionStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(BlueGreenSpec.BLUE_GREEN);
+            super(CanaryBatchArgs.BLUE_GREEN);
         }
 
         @Override

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceSpec;
+import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
@@ -12,7 +12,7 @@ import org.kohsuke.stapler.DataBoundSetter;
 
 /**
  * {@code capacityAdvice}: what apps should request; what each argument means says
- * {@link CapacityAdviceSpec#CAPACITY_ADVICE}.
+ * {@link CapacityAdviceArgs#SPEC}.
  */
 public final class CapacityAdviceStep extends GreyStep {
 
@@ -24,7 +24,7 @@ public final class CapacityAdviceStep extends GreyStep {
 
     @Override
     public StepSpec spec() {
-        return CapacityAdviceSpec.CAPACITY_ADVICE;
+        return CapacityAdviceArgs.SPEC;
     }
 
     @Override
@@ -118,7 +118,7 @@ public final class CapacityAdviceStep extends GreyStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(CapacityAdviceSpec.CAPACITY_ADVICE);
+            super(CapacityAdviceArgs.SPEC);
         }
 
         @Override

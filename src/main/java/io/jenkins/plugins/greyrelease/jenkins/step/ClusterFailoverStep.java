@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverSpec;
+import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
@@ -12,7 +12,7 @@ import org.kohsuke.stapler.DataBoundSetter;
 
 /**
  * {@code clusterFailover}: moves apps to other clusters; what each argument means says
- * {@link ClusterFailoverSpec#CLUSTER_FAILOVER}.
+ * {@link ClusterFailoverArgs#SPEC}.
  */
 public final class ClusterFailoverStep extends GreyStep {
 
@@ -24,7 +24,7 @@ public final class ClusterFailoverStep extends GreyStep {
 
     @Override
     public StepSpec spec() {
-        return ClusterFailoverSpec.CLUSTER_FAILOVER;
+        return ClusterFailoverArgs.SPEC;
     }
 
     @Override
@@ -127,7 +127,7 @@ public final class ClusterFailoverStep extends GreyStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(ClusterFailoverSpec.CLUSTER_FAILOVER);
+            super(ClusterFailoverArgs.SPEC);
         }
 
         @Override

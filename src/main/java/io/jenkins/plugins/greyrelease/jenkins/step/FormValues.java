@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import io.jenkins.plugins.greyrelease.step.catalog.StepArguments;
-import io.jenkins.plugins.greyrelease.step.pod.PodExecSpec;
+import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -36,7 +36,7 @@ final class FormValues {
      */
     static Map<String, Object> arguments(StepSpec spec, Function<String, Object> fields) {
         Map<String, Object> arguments = new LinkedHashMap<>();
-        for (Parameter parameter : spec.parameters()) {
+        for (Parameter<?> parameter : spec.parameters()) {
             String text = Objects.toString(fields.apply(parameter.name()), "").strip();
             if (!text.isEmpty() && !meansNotGiven(parameter, text)) {
                 arguments.put(parameter.name(), of(spec, parameter, text));
@@ -49,14 +49,14 @@ final class FormValues {
      * Whether the text is an unchecked box, or repeats a placeholder that describes the default in words. A default
      * that is a value is kept: leaving out the namespace {@code default} would select the job's default instead.
      */
-    private static boolean meansNotGiven(Parameter parameter, String text) {
+    private static boolean meansNotGiven(Parameter<?> parameter, String text) {
         return text.equals(parameter.otherwise())
                 && (text.contains(" ")
                         || Set.of("false", "none", "all", "always").contains(text));
     }
 
     /** {@code 1, 50%, rest} as {@code [1, '50%', 'rest']}; a text that does not fit its type stays as it is. */
-    private static Object of(StepSpec spec, Parameter parameter, String text) {
+    private static Object of(StepSpec spec, Parameter<?> parameter, String text) {
         return switch (parameter.type()) {
             case INTEGER, AMOUNT -> number(text);
             case BOOLEAN -> text.equals("true") ? Boolean.TRUE : text.equals("false") ? Boolean.FALSE : text;
@@ -67,7 +67,7 @@ final class FormValues {
         };
     }
 
-    private static Object texts(StepSpec spec, Parameter parameter, String text) {
+    private static Object texts(StepSpec spec, Parameter<?> parameter, String text) {
         return switch (parameter.name()) {
             case "command" -> command(spec, text);
             case "nodes" -> nodes(text);
@@ -103,7 +103,7 @@ final class FormValues {
             return list(text, false);
         }
         // podExec passes text to the container's shell. An image needs the single words.
-        return spec.equals(PodExecSpec.POD_EXEC) ? text : words(text);
+        return spec.equals(PodExecArgs.SPEC) ? text : words(text);
     }
 
     /** Splits at spaces outside quotes, and removes the quotes. */
@@ -144,7 +144,7 @@ final class FormValues {
         if (value == null) {
             return "";
         }
-        Parameter parameter = parameter(spec, name).orElseThrow();
+        Parameter<?> parameter = parameter(spec, name).orElseThrow();
         boolean isTexts = parameter.type() == Type.TEXTS;
         if (isTexts
                 && value instanceof String text
@@ -160,7 +160,7 @@ final class FormValues {
         return value instanceof Map ? Literals.write(value) : value.toString();
     }
 
-    private static Optional<Parameter> parameter(StepSpec spec, String name) {
+    private static Optional<Parameter<?>> parameter(StepSpec spec, String name) {
         return spec.parameters().stream()
                 .filter(parameter -> parameter.name().equals(name))
                 .findFirst();

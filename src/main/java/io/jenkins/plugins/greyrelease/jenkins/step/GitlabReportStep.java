@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.gitlab.GitlabReportSpec;
+import io.jenkins.plugins.greyrelease.step.gitlab.GitlabReportArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
@@ -10,7 +10,7 @@ import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code gitlabReport}; what each argument means says {@link GitlabReportSpec#GITLAB_REPORT}. */
+/** {@code gitlabReport}; what each argument means says {@link GitlabReportArgs#SPEC}. */
 public final class GitlabReportStep extends GreyStep {
 
     /** No argument is needed. */
@@ -21,7 +21,7 @@ public final class GitlabReportStep extends GreyStep {
 
     @Override
     public StepSpec spec() {
-        return GitlabReportSpec.GITLAB_REPORT;
+        return GitlabReportArgs.SPEC;
     }
 
     @Override
@@ -61,7 +61,7 @@ public final class GitlabReportStep extends GreyStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(GitlabReportSpec.GITLAB_REPORT);
+            super(GitlabReportArgs.SPEC);
         }
 
         @Override

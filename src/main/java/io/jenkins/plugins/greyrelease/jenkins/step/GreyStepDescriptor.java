@@ -8,8 +8,8 @@ import hudson.model.TaskListener;
 import hudson.util.FormValidation;
 import io.jenkins.plugins.greyrelease.jenkins.config.FormField;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.catalog.StepForms;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -61,7 +61,7 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
 
     @Override
     public final String getDisplayName() {
-        String title = Language.current().say(StepForms.title(spec));
+        String title = Language.current().say(spec.title());
         return Character.toUpperCase(title.charAt(0)) + title.substring(1);
     }
 
@@ -126,7 +126,7 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
                 ? spec.help()
                 : spec.parameters().stream()
                         .filter(parameter -> parameter.name().equals(name))
-                        .map(StepForms::help)
+                        .map(Parameter::helpWithDefault)
                         .findFirst()
                         .orElse("");
         String shown = FormField.inForm(spec, english, Language.current());

@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import io.jenkins.plugins.greyrelease.step.catalog.StepForms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +22,8 @@ public final class HelpFiles {
             Path directory = steps.resolve(Character.toUpperCase(name.charAt(0)) + name.substring(1) + "Step");
             Files.createDirectories(directory);
             write(directory.resolve("help.html"), spec.help());
-            for (StepSpec.Parameter parameter : spec.parameters()) {
-                write(directory.resolve("help-" + parameter.name() + ".html"), StepForms.help(parameter));
+            for (Parameter<?> parameter : spec.parameters()) {
+                write(directory.resolve("help-" + parameter.name() + ".html"), parameter.helpWithDefault());
             }
         }
     }

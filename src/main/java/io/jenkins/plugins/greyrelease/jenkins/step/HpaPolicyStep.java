@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.hpa.HpaPolicySpec;
+import io.jenkins.plugins.greyrelease.step.hpa.HpaPolicyArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
@@ -10,7 +10,7 @@ import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code hpaPolicy}: autoscalers; what each argument means says {@link HpaPolicySpec#HPA_POLICY}. */
+/** {@code hpaPolicy}: autoscalers; what each argument means says {@link HpaPolicyArgs#SPEC}. */
 public final class HpaPolicyStep extends GreyStep {
 
     /** No argument is needed where the job has defaults. */
@@ -21,7 +21,7 @@ public final class HpaPolicyStep extends GreyStep {
 
     @Override
     public StepSpec spec() {
-        return HpaPolicySpec.HPA_POLICY;
+        return HpaPolicyArgs.SPEC;
     }
 
     @Override
@@ -160,7 +160,7 @@ public final class HpaPolicyStep extends GreyStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(HpaPolicySpec.HPA_POLICY);
+            super(HpaPolicyArgs.SPEC);
         }
 
         @Override

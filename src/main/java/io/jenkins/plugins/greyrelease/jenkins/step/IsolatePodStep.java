@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.pod.IsolatePodSpec;
+import io.jenkins.plugins.greyrelease.step.pod.IsolatePodArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
@@ -10,7 +10,7 @@ import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code isolatePod}: a pod for analysis; what each argument means says {@link IsolatePodSpec#ISOLATE_POD}. */
+/** {@code isolatePod}: a pod for analysis; what each argument means says {@link IsolatePodArgs#SPEC}. */
 public final class IsolatePodStep extends GreyStep {
 
     /** All arguments have setters. */
@@ -21,7 +21,7 @@ public final class IsolatePodStep extends GreyStep {
 
     @Override
     public StepSpec spec() {
-        return IsolatePodSpec.ISOLATE_POD;
+        return IsolatePodArgs.SPEC;
     }
 
     @Override
@@ -97,7 +97,7 @@ public final class IsolatePodStep extends GreyStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(IsolatePodSpec.ISOLATE_POD);
+            super(IsolatePodArgs.SPEC);
         }
 
         @Override

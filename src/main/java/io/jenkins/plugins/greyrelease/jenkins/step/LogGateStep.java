@@ -2,16 +2,16 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.gate.LogGateSpec;
+import io.jenkins.plugins.greyrelease.step.gate.LogGateArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code logGate}: compares two versions by their logs; what each argument means says {@link LogGateSpec#LOG_GATE}. */
+/** {@code logGate}: compares two versions by their logs; what each argument means says {@link LogGateArgs#SPEC}. */
 public final class LogGateStep extends VersionGateStep {
 
-    /** @param pattern see {@link LogGateSpec#LOG_GATE} */
+    /** @param pattern see {@link LogGateArgs#SPEC} */
     @DataBoundConstructor
     public LogGateStep(Object pattern) {
         set("pattern", pattern);
@@ -19,7 +19,7 @@ public final class LogGateStep extends VersionGateStep {
 
     @Override
     public StepSpec spec() {
-        return LogGateSpec.LOG_GATE;
+        return LogGateArgs.SPEC;
     }
 
     public Object getPattern() {
@@ -40,7 +40,7 @@ public final class LogGateStep extends VersionGateStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(LogGateSpec.LOG_GATE);
+            super(LogGateArgs.SPEC);
         }
 
         @Override

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.gate.MetricGateSpec;
+import io.jenkins.plugins.greyrelease.step.gate.MetricGateArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.kohsuke.stapler.DataBoundConstructor;
@@ -10,7 +10,7 @@ import org.kohsuke.stapler.DataBoundSetter;
 
 /**
  * {@code metricGate}: compares two versions by their metrics; what each argument means says
- * {@link MetricGateSpec#METRIC_GATE}.
+ * {@link MetricGateArgs#SPEC}.
  */
 public final class MetricGateStep extends VersionGateStep {
 
@@ -25,7 +25,7 @@ public final class MetricGateStep extends VersionGateStep {
 
     @Override
     public StepSpec spec() {
-        return MetricGateSpec.METRIC_GATE;
+        return MetricGateArgs.SPEC;
     }
 
     public Object getMetric() {
@@ -150,7 +150,7 @@ public final class MetricGateStep extends VersionGateStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(MetricGateSpec.METRIC_GATE);
+            super(MetricGateArgs.SPEC);
         }
 
         @Override

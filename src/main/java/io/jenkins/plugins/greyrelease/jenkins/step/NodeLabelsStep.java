@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.node.NodeLabelsSpec;
+import io.jenkins.plugins.greyrelease.step.node.NodeLabelsArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
@@ -10,7 +10,7 @@ import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code nodeLabels}: labels many nodes; what each argument means says {@link NodeLabelsSpec#NODE_LABELS}. */
+/** {@code nodeLabels}: labels many nodes; what each argument means says {@link NodeLabelsArgs#SPEC}. */
 public final class NodeLabelsStep extends GreyStep {
 
     /** All arguments have setters. */
@@ -21,7 +21,7 @@ public final class NodeLabelsStep extends GreyStep {
 
     @Override
     public StepSpec spec() {
-        return NodeLabelsSpec.NODE_LABELS;
+        return NodeLabelsArgs.SPEC;
     }
 
     @Override
@@ -79,7 +79,7 @@ public final class NodeLabelsStep extends GreyStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(NodeLabelsSpec.NODE_LABELS);
+            super(NodeLabelsArgs.SPEC);
         }
 
         @Override

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceSpec;
+import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
@@ -12,7 +12,7 @@ import org.kohsuke.stapler.DataBoundSetter;
 
 /**
  * {@code nodeMaintenance}: drains nodes in rounds; what each argument means says
- * {@link NodeMaintenanceSpec#NODE_MAINTENANCE}.
+ * {@link NodeMaintenanceArgs#SPEC}.
  */
 public final class NodeMaintenanceStep extends GreyStep {
 
@@ -24,7 +24,7 @@ public final class NodeMaintenanceStep extends GreyStep {
 
     @Override
     public StepSpec spec() {
-        return NodeMaintenanceSpec.NODE_MAINTENANCE;
+        return NodeMaintenanceArgs.SPEC;
     }
 
     @Override
@@ -136,7 +136,7 @@ public final class NodeMaintenanceStep extends GreyStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(NodeMaintenanceSpec.NODE_MAINTENANCE);
+            super(NodeMaintenanceArgs.SPEC);
         }
 
         @Override

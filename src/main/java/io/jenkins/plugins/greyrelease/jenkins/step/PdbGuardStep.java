@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardSpec;
+import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
@@ -10,7 +10,7 @@ import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code pdbGuard}: disruption budgets; what each argument means says {@link PdbGuardSpec#PDB_GUARD}. */
+/** {@code pdbGuard}: disruption budgets; what each argument means says {@link PdbGuardArgs#SPEC}. */
 public final class PdbGuardStep extends GreyStep {
 
     /** No argument is needed. */
@@ -21,7 +21,7 @@ public final class PdbGuardStep extends GreyStep {
 
     @Override
     public StepSpec spec() {
-        return PdbGuardSpec.PDB_GUARD;
+        return PdbGuardArgs.SPEC;
     }
 
     @Override
@@ -88,7 +88,7 @@ public final class PdbGuardStep extends GreyStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(PdbGuardSpec.PDB_GUARD);
+            super(PdbGuardArgs.SPEC);
         }
 
         @Override

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.pod.PodExecSpec;
+import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
@@ -10,7 +10,7 @@ import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code podExec}: a command in pods; what each argument means says {@link PodExecSpec#POD_EXEC}. */
+/** {@code podExec}: a command in pods; what each argument means says {@link PodExecArgs#SPEC}. */
 public final class PodExecStep extends GreyStep {
 
     /** All arguments have setters. */
@@ -21,7 +21,7 @@ public final class PodExecStep extends GreyStep {
 
     @Override
     public StepSpec spec() {
-        return PodExecSpec.POD_EXEC;
+        return PodExecArgs.SPEC;
     }
 
     @Override
@@ -142,7 +142,7 @@ public final class PodExecStep extends GreyStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(PodExecSpec.POD_EXEC);
+            super(PodExecArgs.SPEC);
         }
 
         @Override

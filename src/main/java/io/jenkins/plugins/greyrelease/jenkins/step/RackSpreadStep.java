@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.node.RackSpreadSpec;
+import io.jenkins.plugins.greyrelease.step.node.RackSpreadArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
@@ -10,7 +10,7 @@ import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code rackSpread}: apps by rack; what each argument means says {@link RackSpreadSpec#RACK_SPREAD}. */
+/** {@code rackSpread}: apps by rack; what each argument means says {@link RackSpreadArgs#SPEC}. */
 public final class RackSpreadStep extends GreyStep {
 
     /** All arguments have setters. */
@@ -21,7 +21,7 @@ public final class RackSpreadStep extends GreyStep {
 
     @Override
     public StepSpec spec() {
-        return RackSpreadSpec.RACK_SPREAD;
+        return RackSpreadArgs.SPEC;
     }
 
     @Override
@@ -97,7 +97,7 @@ public final class RackSpreadStep extends GreyStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(RackSpreadSpec.RACK_SPREAD);
+            super(RackSpreadArgs.SPEC);
         }
 
         @Override

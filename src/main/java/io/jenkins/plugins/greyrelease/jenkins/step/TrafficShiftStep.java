@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.release.TrafficShiftSpec;
+import io.jenkins.plugins.greyrelease.step.release.TrafficShiftArgs;
 import java.util.Map;
 import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
@@ -12,11 +12,11 @@ import org.kohsuke.stapler.DataBoundSetter;
 
 /**
  * {@code trafficShift}: another share of requests during a check; what each argument means says
- * {@link TrafficShiftSpec#TRAFFIC_SHIFT}.
+ * {@link TrafficShiftArgs#SPEC}.
  */
 public final class TrafficShiftStep extends GreyStep {
 
-    /** @param weight see {@link TrafficShiftSpec#TRAFFIC_SHIFT} */
+    /** @param weight see {@link TrafficShiftArgs#SPEC} */
     @DataBoundConstructor
     public TrafficShiftStep(Object weight) {
         set("weight", weight);
@@ -24,7 +24,7 @@ public final class TrafficShiftStep extends GreyStep {
 
     @Override
     public StepSpec spec() {
-        return TrafficShiftSpec.TRAFFIC_SHIFT;
+        return TrafficShiftArgs.SPEC;
     }
 
     @Override
@@ -50,7 +50,7 @@ public final class TrafficShiftStep extends GreyStep {
     public static final class DescriptorImpl extends GreyStepDescriptor {
         /** Made by Jenkins. */
         public DescriptorImpl() {
-            super(TrafficShiftSpec.TRAFFIC_SHIFT);
+            super(TrafficShiftArgs.SPEC);
         }
 
         @Override

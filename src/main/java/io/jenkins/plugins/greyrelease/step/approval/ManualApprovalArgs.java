@@ -3,7 +3,10 @@ package io.jenkins.plugins.greyrelease.step.approval;
 import io.jenkins.plugins.greyrelease.approval.ApprovalRules;
 import io.jenkins.plugins.greyrelease.approval.ApprovalWindow;
 import io.jenkins.plugins.greyrelease.approval.Approver;
+import io.jenkins.plugins.greyrelease.step.Argument;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
+import io.jenkins.plugins.greyrelease.step.Parameter;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.gate.JiraChangeArgs;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -30,7 +33,82 @@ public record ManualApprovalArgs(
         OnTimeout onTimeout,
         Optional<Duration> reminders,
         Optional<TicketVotes> ticket) {
-    private static final Duration SHORTEST_REMINDER = Duration.ofMinutes(1);
+    static final Parameter<String> MESSAGE =
+            Parameter.text("message", "Question").required().help("What is asked.");
+    static final Parameter<List<String>> APPROVERS = Parameter.texts("approvers", "Approvers")
+            .ifAbsent("everybody with the permission Grey Release/Approve on the job")
+            .help("Users or groups whose votes count: 'group:shop-leads' is a group, 'user:alice' a user, a plain"
+                    + " name either. Administrators are none unless they are named.")
+            .checkLast(
+                    all -> all.stream()
+                            .noneMatch(each -> new Approver(each).name().isEmpty()),
+                    "must have a name after 'user:' or 'group:'");
+    static final Parameter<Integer> QUORUM = Parameter.integer("quorum", "Number of approvals", 1, 100)
+            .byDefault(1)
+            .help("How many different people must say yes.");
+    static final Parameter<Boolean> SEPARATE_DUTIES = Parameter.flag("separateDuties", "Separate duties")
+            .help("Whether the yes of people who have to do with the change does not count: who started the run, and"
+                    + " who wrote what is released, the Jenkinsfile too. Where an author is not known, one more"
+                    + " person has to say yes.");
+    static final Parameter<Duration> TIMEOUT = Parameter.duration("timeout", "Timeout")
+            .ifAbsent("none")
+            .help("How long to wait for votes.")
+            .checkLast(time -> !time.isZero(), "must be more than 0");
+    static final Parameter<OnTimeout> ON_TIMEOUT = Parameter.choice("onTimeout", "On timeout", OnTimeout.class)
+            .help("What comes of it if they are missing then: abort (as if somebody had stopped the run), or fail.");
+    static final Parameter<Duration> REMINDERS = Parameter.duration("reminders", "Reminder interval")
+            .ifAbsent("none")
+            .help("How often the log says that votes are missing.")
+            .checkLast(interval -> interval.toMinutes() >= 1, "must be a minute or more");
+    static final Parameter<Comment> COMMENT = Parameter.choice("comment", "Comment", Comment.class)
+            .help("Whether the question has a field for a comment. With one, Pipeline Graph View opens the question"
+                    + " in a dialog. required: a yes without a comment does not count.");
+    static final Parameter<Map<String, String>> DELEGATES = Parameter.texts("delegates", "Delegates")
+            .ifAbsent("none")
+            .help("Who votes for approvers who do not vote themselves: 'alice:bob' lets bob vote for alice.")
+            .parsedBy(ManualApprovalArgs::delegates);
+    static final Parameter<String> WINDOW = Parameter.text("window", "Release window")
+            .ifAbsent("always")
+            .help("When the run may go on, as a recurrence rule of RFC 5545, such as"
+                    + " 'FREQ=WEEKLY;BYDAY=MO,TU,WE,TH;BYHOUR=9'. Votes may come earlier; they are counted again when"
+                    + " it opens.");
+    static final Parameter<Duration> WINDOW_LENGTH = Parameter.duration("windowLength", "Length of the window")
+            .ifAbsent("none")
+            .help("How long a window stays open.");
+    static final Parameter<String> WINDOW_ZONE = Parameter.text("windowZone", "Time zone of the window")
+            .byDefault("UTC")
+            .help("Whose clock the rule means, such as 'Europe/Berlin'.");
+    static final Parameter<String> ISSUE = Parameter.text("issue", "Change ticket")
+            .ifAbsent("none")
+            .help("Key of a change ticket in Jira. The question is written to it, and who changes its status votes.")
+            .matching(JiraChangeArgs.KEY, "must be the key of a ticket, such as CHG-12");
+    static final Parameter<List<String>> APPROVED = Parameter.texts("approved", "Statuses that mean yes")
+            .byDefault("Approved")
+            .help("Statuses of the ticket that mean yes.");
+    static final Parameter<List<String>> DECLINED = Parameter.texts("declined", "Statuses that mean no")
+            .byDefault(List.of("Rejected", "Declined"))
+            .help("Statuses of the ticket that mean no.");
+
+    public static final StepSpec SPEC = StepSpec.of("manualApproval", "wait for an approval")
+            .help("Holds until enough of the right people say yes.")
+            .parameters(
+                    MESSAGE,
+                    APPROVERS,
+                    QUORUM,
+                    SEPARATE_DUTIES,
+                    TIMEOUT,
+                    ON_TIMEOUT,
+                    REMINDERS,
+                    COMMENT,
+                    DELEGATES,
+                    WINDOW,
+                    WINDOW_LENGTH,
+                    WINDOW_ZONE,
+                    ISSUE,
+                    APPROVED,
+                    DECLINED)
+            .first(APPROVERS, QUORUM, TIMEOUT, COMMENT)
+            .sole(MESSAGE);
 
     /** Whether a vote has a comment. */
     public enum Comment {
@@ -56,87 +134,72 @@ public record ManualApprovalArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static ManualApprovalArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(ManualApprovalSpec.MANUAL_APPROVAL, given);
-        Comment comment = reader.choice("comment", Comment.NONE, List.of(Comment.values()));
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
+        Comment comment = reader.get(COMMENT);
         ApprovalRules rules = new ApprovalRules(
-                reader.texts("approvers"),
-                reader.integer("quorum", 1, 1, 100),
-                reader.flag("separateDuties"),
-                delegates(reader),
+                reader.get(APPROVERS),
+                reader.get(QUORUM),
+                reader.get(SEPARATE_DUTIES),
+                reader.get(DELEGATES),
                 comment == Comment.REQUIRED,
                 window(reader));
         ManualApprovalArgs args = new ManualApprovalArgs(
-                reader.text("message").orElse(""),
+                reader.get(MESSAGE),
                 rules,
                 comment,
-                reader.duration("timeout"),
-                reader.choice("onTimeout", OnTimeout.ABORT, List.of(OnTimeout.values())),
-                reader.duration("reminders"),
+                reader.find(TIMEOUT),
+                reader.get(ON_TIMEOUT),
+                reader.find(REMINDERS),
                 ticket(reader));
-        if (rules.approvers().stream()
-                .anyMatch(each -> new Approver(each).name().isEmpty())) {
-            reader.bad("approvers", "must have a name after 'user:' or 'group:'");
-        }
-        if (args.timeout().filter(Duration::isZero).isPresent()) {
-            reader.bad("timeout", "must be more than 0");
-        }
-        if (args.reminders()
-                .filter(each -> each.compareTo(SHORTEST_REMINDER) < 0)
-                .isPresent()) {
-            reader.bad("reminders", "must be a minute or more");
-        }
         reader.end();
         return args;
     }
 
     private static Optional<TicketVotes> ticket(ArgumentReader reader) {
-        Optional<String> issue = reader.text("issue");
+        Optional<String> issue = reader.find(ISSUE);
         if (issue.isEmpty()) {
-            for (String name : List.of("approved", "declined")) {
-                if (reader.has(name)) {
-                    reader.problem(name + " is only for an 'issue'");
+            for (Parameter<?> parameter : List.of(APPROVED, DECLINED)) {
+                if (reader.has(parameter)) {
+                    reader.problem(parameter.name() + " is only for an 'issue'");
                 }
             }
             return Optional.empty();
         }
-        if (!JiraChangeArgs.KEY.matcher(issue.get()).matches()) {
-            reader.bad("issue", "must be the key of a ticket, such as CHG-12");
-        }
-        List<String> approved = reader.has("approved") ? reader.texts("approved") : List.of("Approved");
-        List<String> declined = reader.has("declined") ? reader.texts("declined") : List.of("Rejected", "Declined");
+        List<String> approved = reader.get(APPROVED);
+        List<String> declined = reader.get(DECLINED);
         if (approved.stream().anyMatch(yes -> declined.stream().anyMatch(yes::equalsIgnoreCase))) {
-            reader.bad("declined", "must not have a status that is among 'approved'");
+            reader.bad(DECLINED, "must not have a status that is among 'approved'");
         }
         return Optional.of(new TicketVotes(issue.get(), approved, declined));
     }
 
-    private static Map<String, String> delegates(ArgumentReader reader) {
+    private static Map<String, String> delegates(Argument argument) {
         Map<String, String> delegates = new LinkedHashMap<>();
-        for (String each : reader.texts("delegates")) {
+        for (String each : argument.texts()) {
             String[] two = each.split(":", -1);
             if (two.length != 2 || two[0].isBlank() || two[1].isBlank()) {
-                reader.bad("delegates", "must be pairs such as 'alice:bob' (bob votes if alice does not)");
+                argument.bad("must be pairs such as 'alice:bob' (bob votes if alice does not)");
             } else if (delegates.putIfAbsent(two[0].strip(), two[1].strip()) != null) {
-                reader.bad("delegates", two[0].strip() + " has two of them");
+                argument.bad(two[0].strip() + " has two of them");
             }
         }
         return delegates;
     }
 
     private static Optional<ApprovalWindow> window(ArgumentReader reader) {
-        Optional<String> rule = reader.text("window");
-        Optional<Duration> length = reader.duration("windowLength");
-        String zone = reader.text("windowZone").orElse("UTC");
+        Optional<String> rule = reader.find(WINDOW);
+        Optional<Duration> length = reader.find(WINDOW_LENGTH);
+        String zone = reader.get(WINDOW_ZONE);
         if (rule.isEmpty()) {
-            for (String name : List.of("windowLength", "windowZone")) {
-                if (reader.has(name)) {
-                    reader.problem(name + " is only for a 'window'");
+            for (Parameter<?> parameter : List.of(WINDOW_LENGTH, WINDOW_ZONE)) {
+                if (reader.has(parameter)) {
+                    reader.problem(parameter.name() + " is only for a 'window'");
                 }
             }
             return Optional.empty();
         }
         if (length.isEmpty()) {
-            if (!reader.has("windowLength")) {
+            if (!reader.has(WINDOW_LENGTH)) {
                 reader.problem("windowLength: is missing; the 'window' needs a length, such as '8h'");
             }
             return Optional.empty();

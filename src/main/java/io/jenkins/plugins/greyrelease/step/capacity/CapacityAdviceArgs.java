@@ -1,14 +1,18 @@
 package io.jenkins.plugins.greyrelease.step.capacity;
 
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.FAIL_ON_UNSTABLE;
+
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
+import io.jenkins.plugins.greyrelease.step.Argument;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
-import io.jenkins.plugins.greyrelease.step.CheckParameters;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.ProposedRelease;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepTask;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.time.DateTimeException;
@@ -41,8 +45,41 @@ public record CapacityAdviceArgs(
         ZoneId zone,
         Optional<Map<String, Object>> canaryBatch)
         implements StepTask {
-    private static final String NAMESPACE = "namespace";
-    private static final Pattern LABEL = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*");
+    static final Parameter<List<String>> REPORT = Parameter.texts("report", "Files for the report")
+            .ifAbsent("only the log has it")
+            .help("Files of the workspace for the report, such as capacity.html and capacity.csv.")
+            .parsedBy(CapacityAdviceArgs::files);
+    static final Parameter<String> SOURCE = Parameter.text("source", "Source of metrics")
+            .ifAbsent("the only Prometheus")
+            .help("Which of the configured sources of metrics is asked, by its name.");
+    static final Parameter<String> CLUSTER_LABEL = Parameter.text("clusterLabel", "Label of clusters in Prometheus")
+            .byDefault("cluster")
+            .help("If one Prometheus has several clusters: the label that has their names.")
+            .matching(Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*"), "must be the name of a label in Prometheus");
+    static final Parameter<ZoneId> ZONE = Parameter.text("zone", "Time zone")
+            .byDefault("UTC")
+            .help("Whose clock busy hours are of, such as 'Asia/Shanghai'.")
+            .parsedBy(CapacityAdviceArgs::zone);
+    static final Parameter<String> APPLY = Parameter.text("apply", "Release the new requests of")
+            .ifAbsent("nothing is changed")
+            .help("The Deployment that gets its new requests, such as 'cart' or 'shop/cart'.")
+            .matching(NamePatterns.APP, NamePatterns.APP_ALLOWED);
+
+    public static final StepSpec SPEC = StepSpec.of("capacityAdvice", "say what apps should request")
+            .help("Says what apps should request, by what they used in the last seven days. With 'apply' it releases"
+                    + " that for one of them in batches; a block is then the check after each batch.")
+            .parameters(
+                    ProposedRelease.NAMESPACE,
+                    ProposedRelease.CLUSTERS,
+                    REPORT,
+                    SOURCE,
+                    CLUSTER_LABEL,
+                    ZONE,
+                    APPLY,
+                    ProposedRelease.BATCHES,
+                    FAIL_ON_UNSTABLE)
+            .first(ProposedRelease.NAMESPACE, ProposedRelease.CLUSTERS, REPORT, APPLY)
+            .block(StepSpec.Block.OPTIONAL);
 
     public CapacityAdviceArgs {
         clusters = List.copyOf(clusters);
@@ -56,32 +93,26 @@ public record CapacityAdviceArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static CapacityAdviceArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(CapacityAdviceSpec.CAPACITY_ADVICE, given);
-        List<String> files = reader.texts("report");
-        files.stream()
-                .filter(file -> ReportForm.of(file).isEmpty())
-                .forEach(file -> reader.bad("report", "must be names of files that end with .html or .csv"));
-        Optional<String> app = Optional.of(
-                        reader.text(CapacityAdviceSpec.APPLY, "", NamePatterns.APP, NamePatterns.APP_ALLOWED))
-                .filter(name -> !name.isEmpty());
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
+        List<String> files = reader.get(REPORT);
+        Optional<String> app = reader.find(APPLY);
         if (app.isPresent() && !files.isEmpty()) {
-            reader.misplaced("report", "does not go together with 'apply'; call the step once for each");
+            reader.misplaced(REPORT, "does not go together with 'apply'; call the step once for each");
         }
-        if (reader.has(CapacityAdviceSpec.BATCHES)) {
-            reader.batches(CapacityAdviceSpec.BATCHES, List.of());
-        }
-        String namespace = reader.text(NAMESPACE, "", NamePatterns.LABEL, NamePatterns.LABEL_ALLOWED);
-        List<String> clusters = reader.texts("clusters");
-        Optional<String> source = reader.text("source");
-        String label = reader.text("clusterLabel", "cluster", LABEL, "must be the name of a label in Prometheus");
-        ZoneId zone = zone(reader);
-        reader.flag(CheckParameters.FAIL_ON_UNSTABLE.name());
+        reader.get(ProposedRelease.BATCHES);
+        String namespace = reader.get(ProposedRelease.NAMESPACE);
+        List<String> clusters = reader.get(ProposedRelease.CLUSTERS);
+        Optional<String> source = reader.find(SOURCE);
+        String label = reader.get(CLUSTER_LABEL);
+        ZoneId zone = reader.get(ZONE);
+        reader.get(FAIL_ON_UNSTABLE);
         reader.end();
         // what it should request is asked when the release begins
         Optional<Map<String, Object>> release = app.map(name -> ProposedRelease.of(
                 reader, name, new LinkedHashMap<>(Map.of(AdvisedPatch.KEY, new LinkedHashMap<>(given)))));
         return new CapacityAdviceArgs(
-                release.map(each -> (String) each.get(NAMESPACE)).orElse(namespace),
+                release.map(each -> (String) each.get(ProposedRelease.NAMESPACE.name()))
+                        .orElse(namespace),
                 clusters,
                 files,
                 source,
@@ -90,11 +121,19 @@ public record CapacityAdviceArgs(
                 release);
     }
 
-    private static ZoneId zone(ArgumentReader reader) {
+    private static List<String> files(Argument argument) {
+        List<String> files = argument.texts();
+        files.stream()
+                .filter(file -> ReportForm.of(file).isEmpty())
+                .forEach(file -> argument.bad("must be names of files that end with .html or .csv"));
+        return files;
+    }
+
+    private static ZoneId zone(Argument argument) {
         try {
-            return ZoneId.of(reader.text("zone").orElse("UTC"));
+            return argument.text().map(ZoneId::of).orElse(ZoneOffset.UTC);
         } catch (DateTimeException e) {
-            reader.bad("zone", "must be a time zone such as 'Asia/Shanghai' or 'UTC'");
+            argument.bad("must be a time zone such as 'Asia/Shanghai' or 'UTC'");
             return ZoneOffset.UTC;
         }
     }

@@ -3,47 +3,26 @@ package io.jenkins.plugins.greyrelease.step.catalog;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepTask;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs;
-import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalSpec;
 import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
-import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceSpec;
 import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceArgs;
-import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceSpec;
 import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardArgs;
-import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardSpec;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
-import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverSpec;
 import io.jenkins.plugins.greyrelease.step.gate.JiraChangeArgs;
-import io.jenkins.plugins.greyrelease.step.gate.JiraChangeSpec;
 import io.jenkins.plugins.greyrelease.step.gate.LogGateArgs;
-import io.jenkins.plugins.greyrelease.step.gate.LogGateSpec;
 import io.jenkins.plugins.greyrelease.step.gate.MetricGateArgs;
-import io.jenkins.plugins.greyrelease.step.gate.MetricGateSpec;
 import io.jenkins.plugins.greyrelease.step.gate.SonarGateArgs;
-import io.jenkins.plugins.greyrelease.step.gate.SonarGateSpec;
 import io.jenkins.plugins.greyrelease.step.gitlab.GitlabReportArgs;
-import io.jenkins.plugins.greyrelease.step.gitlab.GitlabReportSpec;
 import io.jenkins.plugins.greyrelease.step.hpa.HpaPolicyArgs;
-import io.jenkins.plugins.greyrelease.step.hpa.HpaPolicySpec;
 import io.jenkins.plugins.greyrelease.step.image.BuildBaseImageArgs;
 import io.jenkins.plugins.greyrelease.step.image.BuildImageArgs;
 import io.jenkins.plugins.greyrelease.step.image.HarborSyncArgs;
-import io.jenkins.plugins.greyrelease.step.image.HarborSyncSpec;
-import io.jenkins.plugins.greyrelease.step.image.ImageSpecs;
 import io.jenkins.plugins.greyrelease.step.node.NodeLabelsArgs;
-import io.jenkins.plugins.greyrelease.step.node.NodeLabelsSpec;
 import io.jenkins.plugins.greyrelease.step.node.RackSpreadArgs;
-import io.jenkins.plugins.greyrelease.step.node.RackSpreadSpec;
 import io.jenkins.plugins.greyrelease.step.pod.IsolatePodArgs;
-import io.jenkins.plugins.greyrelease.step.pod.IsolatePodSpec;
 import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
-import io.jenkins.plugins.greyrelease.step.pod.PodExecSpec;
-import io.jenkins.plugins.greyrelease.step.release.BlueGreenSpec;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
-import io.jenkins.plugins.greyrelease.step.release.CanaryBatchSpec;
 import io.jenkins.plugins.greyrelease.step.release.RollbackArgs;
-import io.jenkins.plugins.greyrelease.step.release.RollbackSpec;
 import io.jenkins.plugins.greyrelease.step.release.TrafficShiftArgs;
-import io.jenkins.plugins.greyrelease.step.release.TrafficShiftSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,28 +32,28 @@ import java.util.function.Function;
 public final class StepCatalog {
 
     /** Releases an app in batches over clusters; the block is the check after each batch. */
-    public static final StepSpec CANARY_BATCH = CanaryBatchSpec.CANARY_BATCH;
+    public static final StepSpec CANARY_BATCH = CanaryBatchArgs.SPEC;
 
     /** Rolls an app back to an earlier version. */
-    public static final StepSpec ROLLBACK = RollbackSpec.ROLLBACK;
+    public static final StepSpec ROLLBACK = RollbackArgs.SPEC;
 
     /** Waits until people approve. */
-    public static final StepSpec MANUAL_APPROVAL = ManualApprovalSpec.MANUAL_APPROVAL;
+    public static final StepSpec MANUAL_APPROVAL = ManualApprovalArgs.SPEC;
 
     /** Copies an image to other registries. */
-    public static final StepSpec HARBOR_SYNC = HarborSyncSpec.HARBOR_SYNC;
+    public static final StepSpec HARBOR_SYNC = HarborSyncArgs.SPEC;
 
     /** Builds a base image of an application type. */
-    public static final StepSpec BUILD_BASE_IMAGE = ImageSpecs.BUILD_BASE_IMAGE;
+    public static final StepSpec BUILD_BASE_IMAGE = BuildBaseImageArgs.SPEC;
 
     /** Builds an application's image. */
-    public static final StepSpec BUILD_IMAGE = ImageSpecs.BUILD_IMAGE;
+    public static final StepSpec BUILD_IMAGE = BuildImageArgs.SPEC;
 
     /** Waits for a quality gate. */
-    public static final StepSpec SONAR_GATE = SonarGateSpec.SONAR_GATE;
+    public static final StepSpec SONAR_GATE = SonarGateArgs.SPEC;
 
     /** Connects a run with a change ticket. */
-    public static final StepSpec JIRA_CHANGE = JiraChangeSpec.JIRA_CHANGE;
+    public static final StepSpec JIRA_CHANGE = JiraChangeArgs.SPEC;
 
     /** Every step, in the order they are documented. A new step is one line here. */
     private static final List<Entry> STEPS = List.of(
@@ -82,24 +61,24 @@ public final class StepCatalog {
             task(BUILD_IMAGE, BuildImageArgs::from),
             task(HARBOR_SYNC, HarborSyncArgs::from),
             task(SONAR_GATE, SonarGateArgs::from),
-            task(MetricGateSpec.METRIC_GATE, MetricGateArgs::from),
-            task(LogGateSpec.LOG_GATE, LogGateArgs::from),
+            task(MetricGateArgs.SPEC, MetricGateArgs::from),
+            task(LogGateArgs.SPEC, LogGateArgs::from),
             task(JIRA_CHANGE, JiraChangeArgs::from),
-            task(GitlabReportSpec.GITLAB_REPORT, GitlabReportArgs::from),
+            task(GitlabReportArgs.SPEC, GitlabReportArgs::from),
             new Entry(MANUAL_APPROVAL, ManualApprovalArgs::from, Optional.empty()),
             new Entry(CANARY_BATCH, CanaryBatchArgs::from, Optional.empty()),
-            new Entry(BlueGreenSpec.BLUE_GREEN, CanaryBatchArgs::blueGreen, Optional.empty()),
-            task(TrafficShiftSpec.TRAFFIC_SHIFT, TrafficShiftArgs::from),
+            new Entry(CanaryBatchArgs.BLUE_GREEN, CanaryBatchArgs::blueGreen, Optional.empty()),
+            task(TrafficShiftArgs.SPEC, TrafficShiftArgs::from),
             new Entry(ROLLBACK, RollbackArgs::from, Optional.empty()),
-            task(HpaPolicySpec.HPA_POLICY, HpaPolicyArgs::from),
-            task(PdbGuardSpec.PDB_GUARD, PdbGuardArgs::from),
-            task(NodeMaintenanceSpec.NODE_MAINTENANCE, NodeMaintenanceArgs::from),
-            task(NodeLabelsSpec.NODE_LABELS, NodeLabelsArgs::from),
-            task(CapacityAdviceSpec.CAPACITY_ADVICE, CapacityAdviceArgs::from),
-            task(RackSpreadSpec.RACK_SPREAD, RackSpreadArgs::from),
-            task(IsolatePodSpec.ISOLATE_POD, IsolatePodArgs::from),
-            task(ClusterFailoverSpec.CLUSTER_FAILOVER, ClusterFailoverArgs::from),
-            task(PodExecSpec.POD_EXEC, PodExecArgs::from));
+            task(HpaPolicyArgs.SPEC, HpaPolicyArgs::from),
+            task(PdbGuardArgs.SPEC, PdbGuardArgs::from),
+            task(NodeMaintenanceArgs.SPEC, NodeMaintenanceArgs::from),
+            task(NodeLabelsArgs.SPEC, NodeLabelsArgs::from),
+            task(CapacityAdviceArgs.SPEC, CapacityAdviceArgs::from),
+            task(RackSpreadArgs.SPEC, RackSpreadArgs::from),
+            task(IsolatePodArgs.SPEC, IsolatePodArgs::from),
+            task(ClusterFailoverArgs.SPEC, ClusterFailoverArgs::from),
+            task(PodExecArgs.SPEC, PodExecArgs::from));
 
     private StepCatalog() {}
 
@@ -135,7 +114,7 @@ public final class StepCatalog {
 
     /** The steps that release something. */
     public static List<StepSpec> releases() {
-        return List.of(CANARY_BATCH, BlueGreenSpec.BLUE_GREEN, ROLLBACK);
+        return List.of(CANARY_BATCH, CanaryBatchArgs.BLUE_GREEN, ROLLBACK);
     }
 
     /** Whether the step is a task, and neither a release nor an approval. */

@@ -6,9 +6,12 @@ import io.jenkins.plugins.greyrelease.disruption.MaintenanceSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
+import io.jenkins.plugins.greyrelease.step.CommonParameters;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepTask;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.time.Duration;
@@ -40,10 +43,72 @@ public record NodeMaintenanceArgs(
         Optional<Boolean> reboots,
         boolean dryRun)
         implements StepTask {
-    private static final Duration USUAL = Duration.ofMinutes(30);
-    private static final Pattern CLUSTER = Pattern.compile("\\S{1,253}");
-    private static final Pattern NODES = Pattern.compile(
+    private static final Pattern NODE_OR_LABELS = Pattern.compile(
             "[a-z0-9.-]{1,253}|[A-Za-z0-9./_-]+=[A-Za-z0-9._-]*(,\\s*[A-Za-z0-9./_-]+=[A-Za-z0-9._-]*)*");
+
+    static final Parameter<String> CLUSTER = Parameter.text("cluster", "Cluster")
+            .required()
+            .help("Name of the cluster, or a 'label:value' that selects one.")
+            .matching(Pattern.compile("\\S{1,253}"), "must be one cluster's name, or 'label:value' that selects one");
+    static final Parameter<List<String>> NODES = Parameter.texts("nodes", "Nodes")
+            .required()
+            .help("Names of nodes, or labels such as 'pool=blue'. Nodes that somebody else cordoned are left as they"
+                    + " are.")
+            .checkLast(
+                    nodes -> nodes.stream().allMatch(NODE_OR_LABELS.asMatchPredicate()),
+                    "must be names of nodes, or labels such as 'pool=blue'");
+    static final Parameter<Integer> MAX_PARALLEL = Parameter.integer("maxParallel", "Nodes in one round", 1, 10_000)
+            .byDefault(1)
+            .help("How many nodes one round may have. All nodes of the cluster that are not Ready count, whatever"
+                    + " took them down.");
+    static final Parameter<Duration> DRAIN_TIMEOUT = Parameter.duration("drainTimeout", "Timeout of a drain")
+            .byDefault("30m")
+            .help("How long the drain of one round may take; after that the step says what hangs, and the nodes stay"
+                    + " cordoned.")
+            .checkLast(time -> !time.isZero(), "must be more than 0");
+    static final Parameter<Duration> READY_TIMEOUT = Parameter.duration("readyTimeout", "Timeout until nodes are Ready")
+            .byDefault("30m")
+            .help("How long nodes may take to be Ready again after the block; after that the step names those that"
+                    + " are not, and drains no others.")
+            .checkLast(time -> !time.isZero(), "must be more than 0");
+    static final Parameter<Boolean> REBOOTS = Parameter.flag("reboots", "The block reboots the nodes")
+            .ifAbsent("found out by watching the nodes for 90 seconds after the block")
+            .help("Whether the block reboots the nodes: true (a round ends when each node has another boot id),"
+                    + " false (it ends at once if all are Ready).");
+    static final Parameter<EmptyDir> EMPTY_DIR = Parameter.choice(
+                    "emptyDir", "Pods with emptyDir volumes", EmptyDir.class)
+            .help("Pods with emptyDir volumes, whose data is lost when they go: refuse to begin, or delete.");
+    static final Parameter<Duration> GRACE_PERIOD = Parameter.duration("gracePeriod", "Grace period")
+            .ifAbsent("as each pod says")
+            .help("How long evicted pods have to end.")
+            .check(time -> time.toSeconds() > 0, "must be 1 second or more: with 0 nobody waits until a pod has ended");
+    static final Parameter<LabelSelector> POD_SELECTOR = CommonParameters.POD_SELECTOR
+            .ifAbsent("all pods")
+            .help("Labels such as 'app=web,tier!=db': only these pods are evicted; all others stay on their nodes"
+                    + " while the block works.");
+    static final Parameter<Boolean> FORCE = Parameter.flag("force", "Evict pods without a controller")
+            .help("Whether pods go, too, that no controller creates again: they are gone for good.");
+    static final Parameter<Boolean> DRY_RUN = Parameter.flag("dryRun", "Dry run")
+            .help("Only says which nodes would go together, which pods would be evicted, and what stands in the way."
+                    + " The block does not run.");
+
+    public static final StepSpec SPEC = StepSpec.of("nodeMaintenance", "drain nodes")
+            .help("Drains nodes in as few rounds as disruption budgets, racks and room allow; the block works on"
+                    + " each round ($GREY_NODES), and its nodes take pods again when they are Ready.")
+            .parameters(
+                    CLUSTER,
+                    NODES,
+                    MAX_PARALLEL,
+                    DRAIN_TIMEOUT,
+                    READY_TIMEOUT,
+                    REBOOTS,
+                    EMPTY_DIR,
+                    GRACE_PERIOD,
+                    POD_SELECTOR,
+                    FORCE,
+                    DRY_RUN)
+            .first(MAX_PARALLEL, DRY_RUN)
+            .block(StepSpec.Block.REQUIRED);
 
     /** The words of {@code emptyDir}. */
     private enum EmptyDir {
@@ -62,41 +127,25 @@ public record NodeMaintenanceArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static NodeMaintenanceArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(NodeMaintenanceSpec.NODE_MAINTENANCE, given);
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
         NodeMaintenanceArgs args = new NodeMaintenanceArgs(
-                reader.text("cluster", "", CLUSTER, "must be one cluster's name, or 'label:value' that selects one"),
-                reader.texts("nodes"),
-                reader.integer("maxParallel", 1, 1, 10_000),
-                reader.duration("drainTimeout").orElse(USUAL),
+                reader.get(CLUSTER),
+                reader.get(NODES),
+                reader.get(MAX_PARALLEL),
+                reader.get(DRAIN_TIMEOUT),
                 pods(reader),
-                reader.duration("readyTimeout").orElse(USUAL),
-                reader.has("reboots") ? Optional.of(reader.flag("reboots")) : Optional.empty(),
-                reader.flag("dryRun"));
-        if (args.nodes().stream().anyMatch(each -> !NODES.matcher(each).matches())) {
-            reader.bad("nodes", "must be names of nodes, or labels such as 'pool=blue'");
-        }
-        if (args.drainTimeout().isZero()) {
-            reader.bad("drainTimeout", "must be more than 0");
-        }
-        if (args.readyTimeout().isZero()) {
-            reader.bad("readyTimeout", "must be more than 0");
-        }
+                reader.get(READY_TIMEOUT),
+                reader.find(REBOOTS),
+                reader.get(DRY_RUN));
         reader.end();
         return args;
     }
 
     private static EvictionTerms pods(ArgumentReader reader) {
-        Optional<Duration> gracePeriod = reader.duration("gracePeriod");
-        if (gracePeriod.filter(each -> each.toSeconds() == 0).isPresent()) {
-            reader.bad("gracePeriod", "must be 1 second or more: with 0 nobody waits until a pod has ended");
-        }
-        LabelSelector selector = reader.selector("podSelector");
+        Optional<Duration> gracePeriod = reader.find(GRACE_PERIOD);
+        LabelSelector selector = reader.get(POD_SELECTOR);
         return new EvictionTerms(
-                reader.choice("emptyDir", EmptyDir.REFUSE, List.of(EmptyDir.values())) == EmptyDir.DELETE,
-                reader.flag("force"),
-                gracePeriod,
-                selector,
-                Optional.empty());
+                reader.get(EMPTY_DIR) == EmptyDir.DELETE, reader.get(FORCE), gracePeriod, selector, Optional.empty());
     }
 
     /** Empty: nodes have pods of all namespaces. */

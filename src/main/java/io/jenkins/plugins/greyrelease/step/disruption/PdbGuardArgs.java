@@ -4,11 +4,14 @@ import io.jenkins.plugins.greyrelease.disruption.budget.BudgetFinding.Flaw;
 import io.jenkins.plugins.greyrelease.disruption.budget.BudgetTerms;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
-import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
+import io.jenkins.plugins.greyrelease.step.Argument;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.CommonParameters;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepTask;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.util.Arrays;
@@ -33,7 +36,35 @@ import java.util.concurrent.CompletableFuture;
 public record PdbGuardArgs(
         List<String> clusters, String namespace, Optional<String> app, BudgetTerms terms, boolean fix, Set<Flaw> failOn)
         implements StepTask {
-    private static final List<FailOn> WORDS = List.of(FailOn.values());
+    static final Parameter<List<String>> CLUSTERS = CommonParameters.CLUSTERS.ifAbsent(
+            "all that run the app; without an app all that are open to the namespace");
+    static final Parameter<String> NAMESPACE =
+            CommonParameters.NAMESPACE.help("The namespace that is looked at, in every cluster.");
+    static final Parameter<String> APP =
+            CommonParameters.APP.ifAbsent("all Deployments").help("Name of the one Deployment that is looked at.");
+    static final Parameter<String> MAX_UNAVAILABLE = Parameter.amount("maxUnavailable", "Max unavailable")
+            .byDefault("50%")
+            .help("What a budget that 'fix' makes lets be missing: more than 0; a percentage rounds up.")
+            .check(
+                    amount -> !amount.matches("0+%?"),
+                    "must be more than 0: a budget that lets no pod go blocks every drain")
+            .check(
+                    amount -> !amount.endsWith("%") || Integer.parseInt(amount.replace("%", "")) <= 100,
+                    "must be at most 100%");
+    static final Parameter<Boolean> FIX = Parameter.flag("fix", "Create missing budgets")
+            .help("Whether missing budgets are made and those it made before are put right; other people's are never"
+                    + " changed.");
+    static final Parameter<Set<Flaw>> FAIL_ON = Parameter.texts("failOn", "Findings that fail the step")
+            .byDefault(List.of("missing", "blocking"))
+            .help("What fails the step: missing (a Deployment has no budget), blocking (a budget lets no pod go,"
+                    + " ever), doubtful (anything else that was found, such as a selector that matches nothing or"
+                    + " several apps), or none (it only reports).")
+            .parsedBy(PdbGuardArgs::failOn);
+
+    public static final StepSpec SPEC = StepSpec.of("pdbGuard", "check disruption budgets")
+            .help("Makes sure that every Deployment has a disruption budget and that none blocks the drain of a node.")
+            .parameters(CLUSTERS, NAMESPACE, APP, MAX_UNAVAILABLE, FIX, FAIL_ON)
+            .first(CLUSTERS, NAMESPACE, APP, FIX);
 
     /** The words of {@code failOn}. */
     private enum FailOn {
@@ -55,34 +86,22 @@ public record PdbGuardArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static PdbGuardArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(PdbGuardSpec.PDB_GUARD, given);
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
         PdbGuardArgs args = new PdbGuardArgs(
-                reader.texts("clusters"),
-                reader.text("namespace", "default", NamePatterns.LABEL, NamePatterns.LABEL_ALLOWED),
-                Optional.of(reader.text("app", "", NamePatterns.NAME, NamePatterns.NAME_ALLOWED))
-                        .filter(app -> !app.isEmpty()),
-                BudgetTerms.maxUnavailable(maxUnavailable(reader)),
-                reader.flag("fix"),
-                failOn(reader));
+                reader.get(CLUSTERS),
+                reader.get(NAMESPACE),
+                reader.find(APP),
+                BudgetTerms.maxUnavailable(reader.get(MAX_UNAVAILABLE)),
+                reader.get(FIX),
+                reader.get(FAIL_ON));
         reader.end();
         return args;
     }
 
-    private static String maxUnavailable(ArgumentReader reader) {
-        String amount = reader.amount("maxUnavailable").orElse("50%");
-        int number = Integer.parseInt(amount.replace("%", ""));
-        if (number == 0) {
-            reader.bad("maxUnavailable", "must be more than 0: a budget that lets no pod go blocks every drain");
-        } else if (amount.endsWith("%") && number > 100) {
-            reader.bad("maxUnavailable", "must be at most 100%");
-        }
-        return amount;
-    }
-
-    private static Set<Flaw> failOn(ArgumentReader reader) {
-        List<FailOn> words = reader.choices("failOn", List.of(FailOn.MISSING, FailOn.BLOCKING), WORDS);
+    private static Set<Flaw> failOn(Argument argument) {
+        List<FailOn> words = argument.choices(List.of(FailOn.values()));
         if (words.contains(FailOn.NONE) && words.size() > 1) {
-            reader.bad("failOn", "'none' goes with no other word");
+            argument.bad("'none' goes with no other word");
         }
         Set<Flaw> flaws = EnumSet.noneOf(Flaw.class);
         Arrays.stream(Flaw.values())

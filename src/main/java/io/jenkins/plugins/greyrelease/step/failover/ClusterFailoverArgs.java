@@ -7,9 +7,11 @@ import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepTask;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.time.Duration;
@@ -31,8 +33,50 @@ import java.util.stream.Stream;
 public record ClusterFailoverArgs(
         List<String> from, List<String> to, List<String> namespaces, List<String> apps, FailoverTerms terms)
         implements StepTask {
-    private static final Duration HOLD = Duration.ofSeconds(10);
-    private static final Duration TIMEOUT = Duration.ofMinutes(30);
+    private static final Duration SHORTEST_HOLD = Duration.ofSeconds(10);
+
+    static final Parameter<List<String>> FROM = Parameter.texts("from", "Clusters to leave")
+            .required()
+            .help("The clusters that the apps leave: names, or labels such as 'idc:gd9'.");
+    static final Parameter<List<String>> TO = Parameter.texts("to", "Clusters to go to")
+            .required()
+            .help("The clusters that they may go to; each app goes to one of them.");
+    static final Parameter<List<String>> NAMESPACES = Parameter.texts("namespaces", "Namespaces")
+            .required()
+            .help("The namespaces whose apps move.")
+            .checkLast(
+                    names -> names.stream().allMatch(NamePatterns.LABEL.asMatchPredicate()),
+                    NamePatterns.LABEL_ALLOWED);
+    static final Parameter<List<String>> APPS = Parameter.texts("apps", "Only these applications")
+            .ifAbsent("all that have pods")
+            .help("Only these Deployments: names, or 'shop/cart' where two namespaces have one of that name.")
+            .checkLast(
+                    apps -> apps.stream().allMatch(ClusterFailoverArgs::isApp),
+                    "must be names of Deployments, such as 'cart' or 'shop/cart'");
+    static final Parameter<Boolean> PARTLY = Parameter.flag("partly", "Move the others if some cannot go")
+            .help("Whether the others go if some apps cannot. Without it, nothing moves then.");
+    static final Parameter<Duration> HOLD = Parameter.duration("hold", "Run in both clusters for")
+            .byDefault(SHORTEST_HOLD)
+            .help("How long an app runs in both clusters before its pods go in the old one: as long as load"
+                    + " balancers and DNS need to send its requests to the new pods.");
+    static final Parameter<Duration> TIMEOUT = Parameter.duration("timeout", "Timeout")
+            .byDefault("30m")
+            .help("How long an app may take to come up; after that it stays where it is.");
+    static final Parameter<Boolean> BACK = Parameter.flag("back", "Return")
+            .help("Whether the apps return to the clusters in 'from' that they have left.");
+    static final Parameter<Boolean> NOTE = Parameter.flag("note", "Only note the numbers of pods")
+            .help("Moves nothing, but notes in the clusters of 'to' how many pods the apps have: for the day when"
+                    + " those of 'from' do not answer.");
+    public static final Parameter<Boolean> DRY_RUN =
+            Parameter.flag("dryRun", "Dry run").help("Only plans: says where each app would go.");
+
+    public static final StepSpec SPEC = StepSpec.of("clusterFailover", "move apps to other clusters")
+            .help("Moves the apps of a cluster or data centre to others: pods come up there before they go here. It"
+                    + " says first which apps cannot go, and why. A block sends the requests to the new pods, before"
+                    + " the old ones go.")
+            .parameters(FROM, TO, NAMESPACES, APPS, PARTLY, HOLD, TIMEOUT, BACK, NOTE, DRY_RUN)
+            .first(BACK, DRY_RUN)
+            .block(StepSpec.Block.OPTIONAL);
 
     public ClusterFailoverArgs {
         from = List.copyOf(from);
@@ -48,34 +92,23 @@ public record ClusterFailoverArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static ClusterFailoverArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(ClusterFailoverSpec.CLUSTER_FAILOVER, given);
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
         ClusterFailoverArgs args = new ClusterFailoverArgs(
-                reader.texts("from"),
-                reader.texts("to"),
-                reader.texts("namespaces"),
-                reader.texts("apps"),
-                terms(reader));
-        if (args.namespaces().stream()
-                .anyMatch(each -> !NamePatterns.LABEL.matcher(each).matches())) {
-            reader.bad("namespaces", NamePatterns.LABEL_ALLOWED);
-        }
-        if (args.apps().stream().anyMatch(each -> !isApp(each))) {
-            reader.bad("apps", "must be names of Deployments, such as 'cart' or 'shop/cart'");
-        }
+                reader.get(FROM), reader.get(TO), reader.get(NAMESPACES), reader.get(APPS), terms(reader));
         reader.end();
         return args;
     }
 
     private static FailoverTerms terms(ArgumentReader reader) {
         FailoverTerms terms = new FailoverTerms(
-                reader.flag("back"),
-                reader.flag("partly"),
-                reader.flag(ClusterFailoverSpec.DRY_RUN),
-                reader.flag("note"),
-                reader.duration("hold").orElse(HOLD),
-                reader.duration("timeout").orElse(TIMEOUT));
-        if (terms.hold().compareTo(HOLD) < 0) {
-            reader.bad("hold", "must be 10 seconds or more: gateways learn of new pods some seconds later");
+                reader.get(BACK),
+                reader.get(PARTLY),
+                reader.get(DRY_RUN),
+                reader.get(NOTE),
+                reader.get(HOLD),
+                reader.get(TIMEOUT));
+        if (terms.hold().compareTo(SHORTEST_HOLD) < 0) {
+            reader.bad(HOLD, "must be 10 seconds or more: gateways learn of new pods some seconds later");
         }
         if (terms.timeout().compareTo(terms.hold()) <= 0) {
             reader.problem("timeout must be longer than hold: the pods come up and then run in both clusters");

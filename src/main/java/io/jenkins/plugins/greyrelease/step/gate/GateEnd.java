@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.step.gate;
 
-import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import java.util.List;
 import java.util.Locale;
@@ -13,9 +12,6 @@ public enum GateEnd {
     /** People decide, see {@link GateQuestion}. */
     ASK(Status.OPEN);
 
-    /** As a Jenkinsfile has them, the usual one first. */
-    static final List<String> WORDS = words(List.of(values()));
-
     /** Those of a gate that never asks. */
     static final List<GateEnd> WITHOUT_PEOPLE = List.of(FAIL, UNSTABLE, CONTINUE);
 
@@ -25,16 +21,8 @@ public enum GateEnd {
         this.status = status;
     }
 
-    static GateEnd read(ArgumentReader reader, String parameter) {
-        return reader.choice(parameter, FAIL, List.of(values()));
-    }
-
     Status status() {
         return status;
-    }
-
-    static List<String> words(List<GateEnd> ends) {
-        return ends.stream().map(GateEnd::words).toList();
     }
 
     String words() {

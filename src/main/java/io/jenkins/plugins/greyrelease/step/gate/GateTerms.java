@@ -2,8 +2,7 @@ package io.jenkins.plugins.greyrelease.step.gate;
 
 import io.jenkins.plugins.greyrelease.metric.Measurement;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
-import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
-import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import java.time.Duration;
 
 /**
@@ -25,28 +24,26 @@ public record GateTerms(
         GateEnd worse,
         GateEnd unavailable,
         boolean dryRun) {
-
-    static final Parameter MEASURE = Parameter.optional(
-            "measure", Type.DURATION, "5m", "How long to measure, after a minute for the new pods to warm up.");
-    static final Parameter EVERY = Parameter.optional(
-            "every", Type.DURATION, "30s", "How often to look. A version that is worse fails the gate at once.");
-    static final Parameter TOLERANCE = Parameter.optional(
-            "tolerance", Type.INTEGER, "0", "By how many percent the new version's rate may be higher.");
-    static final Parameter FALSE_ALARMS = Parameter.optional(
-            "falseAlarms",
-            Type.INTEGER,
-            "1",
-            "In how many of 100 releases an equal version may fail the gate, from 1 to 20.");
-    static final Parameter ON_WORSE = Parameter.choice(
-            "onWorse",
-            GateEnd.WORDS,
-            "What a worse version leads to: fail, unstable (the run goes on, marked so), continue (only the result says"
-                    + " so), ask (people decide, as with manualApproval).");
-    static final Parameter DRY_RUN = Parameter.optional(
-            "dryRun",
-            Type.BOOLEAN,
-            "false",
-            "Says what it would do, and always passes: to try it before it decides anything.");
+    static final Parameter<Duration> MEASURE = Parameter.duration("measure", "Measure for")
+            .byDefault("5m")
+            .help("How long to measure, after a minute for the new pods to warm up.");
+    static final Parameter<Duration> EVERY = Parameter.duration("every", "Interval")
+            .byDefault("30s")
+            .help("How often to look. A version that is worse fails the gate at once.");
+    static final Parameter<Integer> TOLERANCE = Parameter.integer("tolerance", "Tolerance", 0, 1000)
+            .byDefault(0)
+            .help("By how many percent the new version's rate may be higher.");
+    static final Parameter<Integer> FALSE_ALARMS = Parameter.integer(
+                    "falseAlarms", "False alarms in 100 releases", 1, 20)
+            .byDefault(1)
+            .help("In how many of 100 releases an equal version may fail the gate, from 1 to 20.");
+    static final Parameter<GateEnd> ON_WORSE = Parameter.choice("onWorse", "If the new version is worse", GateEnd.class)
+            .help("What a worse version leads to: fail, unstable (the run goes on, marked so), continue (only the"
+                    + " result says so), ask (people decide, as with manualApproval).");
+    static final Parameter<GateEnd> ON_UNAVAILABLE = Parameter.choice("onUnavailable", "On missing data", GateEnd.class)
+            .help("The same where the metrics cannot be read.");
+    static final Parameter<Boolean> DRY_RUN = Parameter.flag("dryRun", "Dry run")
+            .help("Says what it would do, and always passes: to try it before it decides anything.");
 
     /** What it does now, for a log. */
     String words() {
@@ -56,18 +53,18 @@ public record GateTerms(
 
     static GateTerms from(ArgumentReader reader) {
         GateTerms terms = new GateTerms(
-                reader.duration(MEASURE.name()).orElse(Duration.ofMinutes(5)),
-                reader.duration(EVERY.name()).orElse(Duration.ofSeconds(30)),
-                1 + reader.integer(TOLERANCE.name(), 0, 0, 1000) / 100.0,
-                reader.integer(FALSE_ALARMS.name(), 1, 1, 20) / 100.0,
-                GateEnd.read(reader, ON_WORSE.name()),
-                GateEnd.read(reader, "onUnavailable"),
-                reader.flag(DRY_RUN.name()));
+                reader.get(MEASURE),
+                reader.get(EVERY),
+                1 + reader.get(TOLERANCE) / 100.0,
+                reader.get(FALSE_ALARMS) / 100.0,
+                reader.get(ON_WORSE),
+                reader.get(ON_UNAVAILABLE),
+                reader.get(DRY_RUN));
         if (terms.every.compareTo(Duration.ofSeconds(1)) < 0) {
-            reader.bad(EVERY.name(), "must be a second or more");
+            reader.bad(EVERY, "must be a second or more");
         }
         if (terms.measure.compareTo(terms.every) < 0) {
-            reader.bad(MEASURE.name(), "must not be shorter than 'every', which is " + terms.every.toSeconds() + " s");
+            reader.bad(MEASURE, "must not be shorter than 'every', which is " + terms.every.toSeconds() + " s");
         }
         return terms;
     }

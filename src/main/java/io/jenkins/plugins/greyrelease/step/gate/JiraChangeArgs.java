@@ -1,10 +1,13 @@
 package io.jenkins.plugins.greyrelease.step.gate;
 
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.step.Argument;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterlessTask;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,8 +39,47 @@ public record JiraChangeArgs(
         Map<String, Object> transitionFields,
         Optional<String> comment)
         implements ClusterlessTask {
+    static final Parameter<String> ISSUE = Parameter.text("issue", "Change ticket")
+            .ifAbsent("none")
+            .help("Key of the ticket; or give 'project' and 'summary'.");
+    static final Parameter<String> PROJECT = Parameter.text("project", "Jira project")
+            .ifAbsent("none")
+            .help("Key of the project where the run's own ticket is created; it is found again by its label.");
+    static final Parameter<String> SUMMARY =
+            Parameter.text("summary", "Summary").ifAbsent("none").help("Summary of a ticket that is created.");
+    static final Parameter<String> TYPE =
+            Parameter.text("type", "Ticket type").byDefault("Task").help("Type of a ticket that is created.");
+    static final Parameter<Map<String, Object>> FIELDS = Parameter.any("fields", "Other fields")
+            .ifAbsent("none")
+            .help("Other fields of a ticket that is created: a map from Jira's ids of fields to texts, or to values"
+                    + " as Jira's API takes them.")
+            .parsedBy(argument -> fields(argument, "[customfield_10010: 'x']"));
+    static final Parameter<List<String>> REQUIRE = Parameter.texts("require", "Required status")
+            .ifAbsent("any that is not closed")
+            .help("Statuses that the ticket may have.");
+    static final Parameter<TicketTransitions> TRANSITION = Parameter.any("transition", "Transition")
+            .ifAbsent("none")
+            .help("What is done with the ticket: name or id of a transition, or the status it leads to. Or what is"
+                    + " done at this call and when the run ends: [start: 'In Progress', success: 'Done', failure:"
+                    + " 'Failed'], in a form: start=In Progress, success=Done, failure=Failed.")
+            .parsedBy(TicketTransitions::read);
+    static final Parameter<Map<String, Object>> TRANSITION_FIELDS = Parameter.any(
+                    "transitionFields", "Fields of transitions")
+            .ifAbsent("none")
+            .help("What transitions ask for: a map from ids or names of fields to values, such as [resolution:"
+                    + " 'Done']. Each transition gets those that it has.")
+            .parsedBy(argument -> fields(argument, "[resolution: 'Done']"));
+    static final Parameter<String> COMMENT = Parameter.text("comment", "Comment on the ticket")
+            .ifAbsent("none")
+            .help("A line for the one comment that the run keeps on the ticket.");
+
+    public static final StepSpec SPEC = StepSpec.of("jiraChange", "tie to a change ticket")
+            .help("Ties the run to a change ticket in Jira: requires a status, makes a transition, comments.")
+            .parameters(ISSUE, PROJECT, SUMMARY, TYPE, FIELDS, REQUIRE, TRANSITION, TRANSITION_FIELDS, COMMENT)
+            .first(ISSUE, REQUIRE, TRANSITION, COMMENT);
+
     public static final Pattern KEY = Pattern.compile("[A-Z][A-Z0-9_]{1,254}-[1-9]\\d{0,17}");
-    private static final Pattern PROJECT = Pattern.compile("[A-Z][A-Z0-9_]{1,254}");
+    private static final Pattern PROJECT_KEY = Pattern.compile("[A-Z][A-Z0-9_]{1,254}");
     private static final int LONGEST_SUMMARY = 255;
 
     /**
@@ -47,52 +89,52 @@ public record JiraChangeArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static JiraChangeArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(JiraChangeSpec.JIRA_CHANGE, given);
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
         JiraChangeArgs args = new JiraChangeArgs(
-                reader.text("issue"),
-                reader.text("project"),
-                reader.text("summary"),
-                reader.text("type").orElse("Task"),
-                fields(reader, "fields", "[customfield_10010: 'x']"),
-                reader.texts("require"),
-                TicketTransitions.read(reader, reader.value("transition")),
-                fields(reader, "transitionFields", "[resolution: 'Done']"),
-                reader.text("comment"));
+                reader.find(ISSUE),
+                reader.find(PROJECT),
+                reader.find(SUMMARY),
+                reader.get(TYPE),
+                reader.get(FIELDS),
+                reader.get(REQUIRE),
+                reader.get(TRANSITION),
+                reader.get(TRANSITION_FIELDS),
+                reader.find(COMMENT));
         args.together(reader);
         reader.end();
         return args;
     }
 
-    private static Map<String, Object> fields(ArgumentReader reader, String parameter, String example) {
+    private static Map<String, Object> fields(Argument argument, String example) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        if (reader.value(parameter) instanceof Map<?, ?> map) {
+        if (argument.value() instanceof Map<?, ?> map) {
             map.forEach((name, value) -> fields.put(String.valueOf(name), value));
-        } else if (reader.has(parameter)) {
-            reader.bad(parameter, "must be a map, such as " + example);
+        } else if (argument.isGiven()) {
+            argument.bad("must be a map, such as " + example);
         }
         return fields;
     }
 
     private void together(ArgumentReader reader) {
         if (issue.filter(key -> !KEY.matcher(key).matches()).isPresent()) {
-            reader.bad("issue", "must be the key of a ticket, such as CHG-12");
+            reader.bad(ISSUE, "must be the key of a ticket, such as CHG-12");
         }
-        if (project.filter(key -> !PROJECT.matcher(key).matches()).isPresent()) {
-            reader.bad("project", "must be the key of a project, such as CHG");
+        if (project.filter(key -> !PROJECT_KEY.matcher(key).matches()).isPresent()) {
+            reader.bad(PROJECT, "must be the key of a project, such as CHG");
         }
         if (summary.filter(text -> text.length() > LONGEST_SUMMARY || text.contains("\n"))
                 .isPresent()) {
-            reader.bad("summary", "must be one line of at most " + LONGEST_SUMMARY + " characters");
+            reader.bad(SUMMARY, "must be one line of at most " + LONGEST_SUMMARY + " characters");
         }
-        if (!reader.has("issue") && (!reader.has("project") || !reader.has("summary"))) {
+        if (!reader.has(ISSUE) && (!reader.has(PROJECT) || !reader.has(SUMMARY))) {
             reader.problem("give either 'issue', or 'project' and 'summary'");
         }
-        if (reader.has("transitionFields") && !reader.has("transition")) {
-            reader.misplaced("transitionFields", "is only for a 'transition', which is missing");
+        if (reader.has(TRANSITION_FIELDS) && !reader.has(TRANSITION)) {
+            reader.misplaced(TRANSITION_FIELDS, "is only for a 'transition', which is missing");
         }
-        for (String name : List.of("project", "summary", "type", "fields")) {
-            if (reader.has("issue") && reader.has(name)) {
-                reader.misplaced(name, "is only for a ticket that is created, and 'issue' names one");
+        for (Parameter<?> parameter : List.of(PROJECT, SUMMARY, TYPE, FIELDS)) {
+            if (reader.has(ISSUE) && reader.has(parameter)) {
+                reader.misplaced(parameter, "is only for a ticket that is created, and 'issue' names one");
             }
         }
     }

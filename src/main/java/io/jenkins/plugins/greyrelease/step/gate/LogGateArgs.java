@@ -2,10 +2,13 @@ package io.jenkins.plugins.greyrelease.step.gate;
 
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.metric.LinePattern;
+import io.jenkins.plugins.greyrelease.step.Argument;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterlessTask;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,31 @@ import java.util.regex.PatternSyntaxException;
  * @param terms how the versions are compared
  */
 public record LogGateArgs(LinePattern pattern, Optional<String> container, GateTerms terms) implements ClusterlessTask {
+    static final Parameter<LinePattern> PATTERN = Parameter.text("pattern", "Pattern of bad lines")
+            .required()
+            .help("A regular expression for the lines that count against a version, such as 'ERROR|FATAL'.")
+            .parsedBy(LogGateArgs::pattern);
+    static final Parameter<String> CONTAINER = Parameter.text("container", "Container")
+            .ifAbsent("the one that 'kubectl logs' shows")
+            .help("Whose log it is, in pods with several containers.");
+    static final Parameter<GateEnd> ON_UNAVAILABLE =
+            GateTerms.ON_UNAVAILABLE.help("The same where the logs cannot be read.");
+
+    public static final StepSpec SPEC = StepSpec.of("logGate", "compare two versions by their logs")
+            .help("Compares what the pods of the new version write to their logs, and how often they restart, with"
+                    + " those of the old one, in the block of a release.")
+            .parameters(
+                    PATTERN,
+                    CONTAINER,
+                    GateTerms.MEASURE,
+                    GateTerms.EVERY,
+                    GateTerms.TOLERANCE,
+                    GateTerms.FALSE_ALARMS,
+                    GateTerms.ON_WORSE,
+                    ON_UNAVAILABLE,
+                    GateTerms.DRY_RUN)
+            .first(GateTerms.MEASURE, GateTerms.ON_WORSE)
+            .sole(PATTERN);
 
     /**
      * Reads what a Jenkinsfile gave.
@@ -30,22 +58,22 @@ public record LogGateArgs(LinePattern pattern, Optional<String> container, GateT
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static LogGateArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(LogGateSpec.LOG_GATE, given);
-        LogGateArgs args = new LogGateArgs(pattern(reader), reader.text("container"), GateTerms.from(reader));
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
+        LogGateArgs args = new LogGateArgs(reader.get(PATTERN), reader.find(CONTAINER), GateTerms.from(reader));
         reader.end();
         return args;
     }
 
-    private static LinePattern pattern(ArgumentReader reader) {
-        String expression = reader.text("pattern").orElse("");
+    private static LinePattern pattern(Argument argument) {
+        String expression = argument.text().orElse("");
         Pattern pattern = Pattern.compile("");
         try {
             pattern = Pattern.compile(expression);
         } catch (PatternSyntaxException e) {
-            reader.bad("pattern", "must be a regular expression: " + e.getDescription());
+            argument.bad("must be a regular expression: " + e.getDescription());
         }
         if (!expression.isEmpty() && pattern.matcher("").find()) {
-            reader.bad("pattern", "must not match an empty line: it would match every line");
+            argument.bad("must not match an empty line: it would match every line");
         }
         return new LinePattern(pattern);
     }

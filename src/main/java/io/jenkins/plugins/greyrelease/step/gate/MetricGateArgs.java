@@ -7,8 +7,10 @@ import io.jenkins.plugins.greyrelease.metric.CounterQueries.Preset;
 import io.jenkins.plugins.greyrelease.metric.SeriesLabels;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterlessTask;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +30,70 @@ import java.util.regex.Pattern;
 public record MetricGateArgs(
         CountedRequests requests, Optional<String> source, int minRequests, GateEnd tooFew, GateTerms terms)
         implements ClusterlessTask {
-    private static final Pattern LABEL = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*");
+    static final Parameter<Metric> METRIC = Parameter.choice("metric", "What is compared", Metric.class)
+            .help("errors (answers with an error of the server), latency (answers slower than 'slowerThan').");
+    static final Parameter<Duration> SLOWER_THAN = Parameter.duration("slowerThan", "Slower than")
+            .ifAbsent("none")
+            .help("For latency: a bound of the histogram's buckets, such as '500ms'.");
+    static final Parameter<String> SOURCE = Parameter.text("source", "Source of metrics")
+            .ifAbsent("the only one, or the only Prometheus")
+            .help("Which of the configured sources of metrics is asked, by its name.");
+    static final Parameter<Preset> PRESET = Parameter.choice("preset", "Names of metrics", Preset.class)
+            .help("The exporter of the metrics. By pod: http, spring, istio, grpc, spring_grpc. By Service, in"
+                    + " releases with 'traffic': istio_service, traefik.");
+    static final Parameter<String> REQUESTS = Parameter.text("requests", "Counter for all requests")
+            .ifAbsent("as the preset has it")
+            .help("A custom counter of all requests, such as my_total{PODS}. PODS selects the pods of both versions."
+                    + " In a counter of a gateway, SERVICES selects their Services.");
+    static final Parameter<String> BAD = Parameter.text("bad", "Counter for bad requests")
+            .ifAbsent("as the preset has it")
+            .help("A counter of your own for bad requests, such as my_total{PODS,status=\"500\"}.");
+    static final Parameter<String> CLUSTER_LABEL = prometheusLabel("clusterLabel", "Label of clusters in Prometheus")
+            .ifAbsent("cluster")
+            .help("The Prometheus label that names the cluster, if one server has the metrics of several clusters.");
+    static final Parameter<String> NAMESPACE_LABEL = prometheusLabel("namespaceLabel", "Namespace label")
+            .ifAbsent("namespace")
+            .help("The Prometheus label that names the pod's namespace.");
+    static final Parameter<String> POD_LABEL =
+            prometheusLabel("podLabel", "Pod label").ifAbsent("pod").help("The Prometheus label that names the pod.");
+    static final Parameter<String> SERVICE_LABEL = prometheusLabel("serviceLabel", "Service label")
+            .ifAbsent("as the preset has it")
+            .help("For metrics by Service: the Prometheus label that contains the name of the backend Service, such"
+                    + " as exported_service.");
+    static final Parameter<String> STATUS_LABEL = prometheusLabel("statusLabel", "Status label")
+            .ifAbsent("as the preset has it")
+            .help("The Prometheus label that has the response status, such as status_code.");
+    static final Parameter<Integer> MIN_REQUESTS = Parameter.integer("minRequests", "Minimum requests", 1, 100_000_000)
+            .byDefault(200)
+            .help("How many requests the new version must have got.");
+    static final Parameter<GateEnd> ON_TOO_FEW = Parameter.choice("onTooFew", "On too few requests", GateEnd.class)
+            .help("The same where requests are too few.");
+
+    public static final StepSpec SPEC = StepSpec.of("metricGate", "compare two versions by their requests")
+            .help("Compares the requests of the new version with those of the old one, in the block of a release.")
+            .parameters(
+                    METRIC,
+                    SLOWER_THAN,
+                    SOURCE,
+                    PRESET,
+                    REQUESTS,
+                    BAD,
+                    CLUSTER_LABEL,
+                    NAMESPACE_LABEL,
+                    POD_LABEL,
+                    SERVICE_LABEL,
+                    STATUS_LABEL,
+                    GateTerms.MEASURE,
+                    GateTerms.EVERY,
+                    MIN_REQUESTS,
+                    GateTerms.TOLERANCE,
+                    GateTerms.FALSE_ALARMS,
+                    GateTerms.ON_WORSE,
+                    ON_TOO_FEW,
+                    GateTerms.ON_UNAVAILABLE,
+                    GateTerms.DRY_RUN)
+            .first(METRIC, GateTerms.MEASURE, GateTerms.ON_WORSE)
+            .sole(METRIC);
 
     /**
      * Reads what a Jenkinsfile gave.
@@ -37,12 +102,12 @@ public record MetricGateArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static MetricGateArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(MetricGateSpec.METRIC_GATE, given);
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
         MetricGateArgs args = new MetricGateArgs(
                 requests(reader),
-                reader.text("source"),
-                reader.integer("minRequests", 200, 1, 100_000_000),
-                GateEnd.read(reader, "onTooFew"),
+                reader.find(SOURCE),
+                reader.get(MIN_REQUESTS),
+                reader.get(ON_TOO_FEW),
                 GateTerms.from(reader));
         reader.end();
         return args;
@@ -55,56 +120,56 @@ public record MetricGateArgs(
     }
 
     private static CountedRequests requests(ArgumentReader reader) {
-        Metric metric = reader.choice("metric", Metric.ERRORS, List.of(Metric.values()));
-        Preset preset = reader.choice("preset", Preset.HTTP, List.of(Preset.values()));
-        Optional<Duration> slower = reader.duration("slowerThan");
-        Optional<Own> own = reader.has("requests") || reader.has("bad") ? Optional.of(own(reader)) : Optional.empty();
+        Metric metric = reader.get(METRIC);
+        Preset preset = reader.get(PRESET);
+        Optional<Duration> slower = reader.find(SLOWER_THAN);
+        Optional<Own> own = reader.has(REQUESTS) || reader.has(BAD) ? Optional.of(own(reader)) : Optional.empty();
         if (own.isEmpty() && slower.isPresent() != (metric == Metric.LATENCY)) {
             reader.misplaced(
-                    "slowerThan", "goes with metric 'latency', which needs it: a bound of the histogram's buckets");
+                    SLOWER_THAN, "goes with metric 'latency', which needs it: a bound of the histogram's buckets");
         }
         SeriesLabels labels = new SeriesLabels(
-                label(reader, "clusterLabel"),
-                label(reader, "namespaceLabel"),
-                label(reader, "podLabel"),
-                label(reader, "serviceLabel"),
-                label(reader, "statusLabel"));
+                reader.find(CLUSTER_LABEL),
+                reader.find(NAMESPACE_LABEL),
+                reader.find(POD_LABEL),
+                reader.find(SERVICE_LABEL),
+                reader.find(STATUS_LABEL));
         CountedRequests requests =
                 new CountedRequests(own.isPresent() ? Optional.empty() : slower, preset, own, labels);
         boolean byService = requests.isByService();
-        for (String name : byService ? List.of("namespaceLabel", "podLabel") : List.of("serviceLabel")) {
-            if (reader.has(name)) {
+        for (Parameter<?> label : byService ? List.of(NAMESPACE_LABEL, POD_LABEL) : List.of(SERVICE_LABEL)) {
+            if (reader.has(label)) {
                 reader.misplaced(
-                        name, "has no effect on metrics by " + (byService ? "Service" : "pod") + ". Remove it");
+                        label, "has no effect on metrics by " + (byService ? "Service" : "pod") + ". Remove it");
             }
         }
         if (labels.status().isPresent() && (own.isPresent() || slower.isPresent())) {
-            reader.bad("statusLabel", "has an effect only on the errors of a preset. Remove it");
+            reader.bad(STATUS_LABEL, "has an effect only on the errors of a preset. Remove it");
         }
         return requests;
     }
 
     private static Own own(ArgumentReader reader) {
-        Own own = new Own(reader.text("requests").orElse(""), reader.text("bad").orElse(""));
+        Own own = new Own(reader.get(REQUESTS), reader.get(BAD));
         boolean byService = own.requests().contains(CountedRequests.SERVICES)
                 && !own.requests().contains(CountedRequests.PODS);
         String placeholder = byService ? CountedRequests.SERVICES : CountedRequests.PODS;
-        for (String name : List.of("requests", "bad")) {
-            String counter = reader.text(name).orElse("");
+        for (Parameter<String> parameter : List.of(REQUESTS, BAD)) {
+            String counter = reader.get(parameter);
             String allowed = "must be a counter with " + placeholder + " among its matchers, such as my_total{"
                     + placeholder + "}. Specify 'requests' and 'bad' together";
             if (!byService && counter.contains(CountedRequests.SERVICES) && !counter.contains(placeholder)) {
-                reader.misplaced(name, allowed);
+                reader.misplaced(parameter, allowed);
             } else if (!counter.contains(placeholder)) {
-                reader.bad(name, allowed);
+                reader.bad(parameter, allowed);
             }
         }
         return own;
     }
 
-    private static Optional<String> label(ArgumentReader reader, String name) {
-        return Optional.of(reader.text(name, "", LABEL, "must be a valid Prometheus label name"))
-                .filter(label -> !label.isEmpty());
+    private static Parameter<String> prometheusLabel(String name, String label) {
+        return Parameter.text(name, label)
+                .matching(Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*"), "must be a valid Prometheus label name");
     }
 
     @Override

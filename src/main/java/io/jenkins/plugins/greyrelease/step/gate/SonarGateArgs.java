@@ -3,8 +3,10 @@ package io.jenkins.plugins.greyrelease.step.gate;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterlessTask;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.time.Duration;
 import java.util.List;
@@ -32,11 +34,34 @@ public record SonarGateArgs(
         Duration timeout,
         GateEnd onFailure)
         implements ClusterlessTask {
-    private static final Duration USUAL = Duration.ofMinutes(30);
     /** As SonarQube allows them. */
     private static final Pattern KEY = Pattern.compile("(?=.*[^\\d])[\\w.:-]{1,400}");
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+
+    static final Parameter<String> PROJECT = Parameter.text("project", "SonarQube project")
+            .ifAbsent("the task's; without a task, what the scanner left in the workspace")
+            .help("Key of the project.")
+            .matching(KEY, "must be a project's key: letters, digits, '-', '_', '.' and ':', not digits alone");
+    static final Parameter<String> BRANCH =
+            Parameter.text("branch", "Branch").ifAbsent("the main one").help("Name of a branch of the project.");
+    static final Parameter<String> PULL_REQUEST = Parameter.text("pullRequest", "Pull request")
+            .ifAbsent("none")
+            .help("Key of a pull request of the project.");
+    static final Parameter<String> TASK = Parameter.text("task", "Analysis task")
+            .ifAbsent("whatever is queued for the project")
+            .help("Id of the task that analyses, or the scanner's file that names it, such as"
+                    + " 'target/sonar/report-task.txt'.");
+    static final Parameter<Duration> TIMEOUT =
+            Parameter.duration("timeout", "Timeout").byDefault("30m").help("How long to wait for the gate.");
+    static final Parameter<GateEnd> ON_FAILURE = Parameter.choice("onFailure", "On failure", GateEnd.WITHOUT_PEOPLE)
+            .help("What a gate that is not passed leads to: fail, unstable (the run goes on, marked so), continue"
+                    + " (only the result says so). An analysis that failed always fails.");
+
+    public static final StepSpec SPEC = StepSpec.of("sonarGate", "wait for a quality gate")
+            .help("Waits for a quality gate of SonarQube.")
+            .parameters(PROJECT, BRANCH, PULL_REQUEST, TASK, TIMEOUT, ON_FAILURE)
+            .first(PROJECT, BRANCH, ON_FAILURE);
 
     /**
      * Reads what a Jenkinsfile gave.
@@ -45,20 +70,17 @@ public record SonarGateArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static SonarGateArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(SonarGateSpec.SONAR_GATE, given);
-        Optional<String> named = reader.text("task");
-        Optional<String> project = reader.text("project");
-        if (project.filter(key -> !KEY.matcher(key).matches()).isPresent()) {
-            reader.bad("project", "must be a project's key: letters, digits, '-', '_', '.' and ':', not digits alone");
-        }
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
+        Optional<String> named = reader.find(TASK);
+        Optional<String> project = reader.find(PROJECT);
         SonarGateArgs args = new SonarGateArgs(
                 project,
-                reader.text("branch"),
-                reader.text("pullRequest"),
+                reader.find(BRANCH),
+                reader.find(PULL_REQUEST),
                 named.filter(text -> ID.matcher(text).matches()),
                 named.filter(text -> !ID.matcher(text).matches()),
-                reader.duration("timeout").orElse(USUAL),
-                reader.choice("onFailure", GateEnd.FAIL, GateEnd.WITHOUT_PEOPLE));
+                reader.get(TIMEOUT),
+                reader.get(ON_FAILURE));
         args.together(reader);
         reader.end();
         return args;
@@ -66,19 +88,19 @@ public record SonarGateArgs(
 
     private void together(ArgumentReader reader) {
         if (timeout.isZero()) {
-            reader.bad("timeout", "must be more than 0");
+            reader.bad(TIMEOUT, "must be more than 0");
         }
         if (report.filter(path -> !path.matches("[^\\s].*\\.\\w+")).isPresent()) {
-            reader.bad("task", "must be a task's id, or the path of a report-task.txt");
+            reader.bad(TASK, "must be a task's id, or the path of a report-task.txt");
         }
         if (branch.isPresent() && pullRequest.isPresent()) {
-            reader.bad("pullRequest", "is of a branch of its own, so that 'branch' cannot be given too");
+            reader.bad(PULL_REQUEST, "is of a branch of its own, so that 'branch' cannot be given too");
         }
-        for (String name : List.of("branch", "pullRequest")) {
-            if (reader.has(name) && reader.has("task")) {
-                reader.misplaced(name, "is only for a project without 'task': the task knows what it analyses");
-            } else if (reader.has(name) && project.isEmpty()) {
-                reader.misplaced(name, "is only for a 'project', which is missing");
+        for (Parameter<?> parameter : List.of(BRANCH, PULL_REQUEST)) {
+            if (reader.has(parameter) && reader.has(TASK)) {
+                reader.misplaced(parameter, "is only for a project without 'task': the task knows what it analyses");
+            } else if (reader.has(parameter) && project.isEmpty()) {
+                reader.misplaced(parameter, "is only for a 'project', which is missing");
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.step.gate;
 
-import io.jenkins.plugins.greyrelease.step.ArgumentReader;
+import io.jenkins.plugins.greyrelease.step.Argument;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
  * @param failure when it has ended in any other way
  */
 record TicketTransitions(Optional<String> start, Optional<String> success, Optional<String> failure) {
-    private static final String NAME = "transition";
     private static final List<String> TIMES = List.of("start", "success", "failure");
     private static final Pattern TIMED = Pattern.compile("(?:start|success|failure)\\s*=.*");
     private static final Pattern NEXT = Pattern.compile("\\s*,\\s*(?=(?:start|success|failure)\\s*=)");
@@ -27,9 +26,10 @@ record TicketTransitions(Optional<String> start, Optional<String> success, Optio
      *
      * @param value text, text of a form ({@code start=In Progress, success=Done}) or a map; null: it was not given
      */
-    static TicketTransitions read(ArgumentReader reader, Object value) {
+    static TicketTransitions read(Argument argument) {
+        Object value = argument.value();
         if (value instanceof Map<?, ?> map) {
-            return of(reader, map);
+            return of(argument, map);
         }
         String text = String.valueOf(value).strip();
         if (value instanceof CharSequence && TIMED.matcher(text).matches()) {
@@ -37,15 +37,15 @@ record TicketTransitions(Optional<String> start, Optional<String> success, Optio
             for (String each : NEXT.split(text)) {
                 String[] parts = each.split("=", 2);
                 if (map.put(parts[0].strip(), parts[1].strip()) != null) {
-                    reader.bad(NAME, "says '" + parts[0].strip() + "' twice");
+                    argument.bad("says '" + parts[0].strip() + "' twice");
                 }
             }
-            return of(reader, map);
+            return of(argument, map);
         }
-        return new TicketTransitions(reader.text(NAME), Optional.empty(), Optional.empty());
+        return new TicketTransitions(argument.text(), Optional.empty(), Optional.empty());
     }
 
-    private static TicketTransitions of(ArgumentReader reader, Map<?, ?> map) {
+    private static TicketTransitions of(Argument argument, Map<?, ?> map) {
         boolean wrong = map.isEmpty()
                 || map.entrySet().stream()
                         .anyMatch(each -> !TIMES.contains(String.valueOf(each.getKey()))
@@ -54,7 +54,7 @@ record TicketTransitions(Optional<String> start, Optional<String> success, Optio
                                 || each.getValue() instanceof Map
                                 || each.getValue() instanceof Iterable);
         if (wrong) {
-            reader.bad(NAME, ALLOWED);
+            argument.bad(ALLOWED);
             return new TicketTransitions(Optional.empty(), Optional.empty(), Optional.empty());
         }
         Map<String, String> texts = new LinkedHashMap<>();

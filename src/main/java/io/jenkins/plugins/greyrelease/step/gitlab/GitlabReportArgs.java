@@ -3,8 +3,10 @@ package io.jenkins.plugins.greyrelease.step.gitlab;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterlessTask;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +22,30 @@ import java.util.regex.Pattern;
  */
 public record GitlabReportArgs(Optional<String> project, Optional<String> commit, List<String> apps)
         implements ClusterlessTask {
-    private static final Pattern PROJECT = Pattern.compile("\\d+|[\\w.-]+(?:/[\\w.-]+)+");
+    private static final Pattern PATH_OR_NUMBER = Pattern.compile("\\d+|[\\w.-]+(?:/[\\w.-]+)+");
+
     /** As Git allows names, as far as a typing error shows. */
-    private static final Pattern COMMIT = Pattern.compile("[^\\s~^:?*\\[\\\\]+");
+    private static final Pattern GIT_NAME = Pattern.compile("[^\\s~^:?*\\[\\\\]+");
+
+    static final Parameter<String> PROJECT = Parameter.text("project", "GitLab project")
+            .ifAbsent("that of the checkout")
+            .help("Path of the project in GitLab, such as 'shop/cart', or its number.")
+            .checkLast(
+                    PATH_OR_NUMBER.asMatchPredicate(),
+                    "must be the path of a project with its groups, such as shop/cart, or its number");
+    static final Parameter<String> COMMIT = Parameter.text("commit", "Commit")
+            .ifAbsent("that of the checkout")
+            .help("What is released: the id of a commit, or the name of a branch or tag.")
+            .checkLast(GIT_NAME.asMatchPredicate(), "must be the id of a commit, or the name of a branch or tag");
+    static final Parameter<List<String>> APPS = Parameter.texts("apps", "Applications")
+            .ifAbsent("all that the run releases")
+            .help("Names of the apps that are of this project, for a run that releases others too.");
+
+    public static final StepSpec SPEC = StepSpec.of("gitlabReport", "tell GitLab where a commit runs")
+            .help("Tells GitLab about the releases that follow in this run: the status of the commit, a comment on"
+                    + " its merge request, and a deployment for each cluster.")
+            .parameters(PROJECT, COMMIT, APPS)
+            .first(PROJECT);
 
     /**
      * Reads what a Jenkinsfile gave.
@@ -31,15 +54,8 @@ public record GitlabReportArgs(Optional<String> project, Optional<String> commit
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static GitlabReportArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(GitlabReportSpec.GITLAB_REPORT, given);
-        GitlabReportArgs args =
-                new GitlabReportArgs(reader.text("project"), reader.text("commit"), reader.texts("apps"));
-        if (args.project.filter(path -> !PROJECT.matcher(path).matches()).isPresent()) {
-            reader.bad("project", "must be the path of a project with its groups, such as shop/cart, or its number");
-        }
-        if (args.commit.filter(name -> !COMMIT.matcher(name).matches()).isPresent()) {
-            reader.bad("commit", "must be the id of a commit, or the name of a branch or tag");
-        }
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
+        GitlabReportArgs args = new GitlabReportArgs(reader.find(PROJECT), reader.find(COMMIT), reader.get(APPS));
         reader.end();
         return args;
     }

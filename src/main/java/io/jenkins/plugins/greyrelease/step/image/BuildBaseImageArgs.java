@@ -11,9 +11,11 @@ import io.jenkins.plugins.greyrelease.image.build.SourceOrigin;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterlessTask;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,40 @@ public record BuildBaseImageArgs(
         List<String> allow,
         SourceOrigin origin)
         implements ClusterlessTask {
+    static final Parameter<String> TYPE = ImageParameters.repository("type", "Application type")
+            .required()
+            .help("The application type, such as tomcat or php.");
+    static final Parameter<Optional<String>> DEFINITION = Parameter.text("definition", "Definition")
+            .required()
+            .help("Folder in the workspace with the image.yaml or the Dockerfile that says what is in the image; or"
+                    + " the path of a Dockerfile itself.")
+            .parsedBy(ImageParameters::workspacePath);
+    static final Parameter<String> TAG = ImageParameters.TAG.checkLast(
+            tag -> !tag.equals(BaseImages.RELEASED),
+            "marks the released version; give the version a name of its own and say release: true");
+    static final Parameter<Boolean> RELEASE = Parameter.flag("release", "Release it to applications")
+            .help("Whether applications of the type get it from their next build on.");
+    static final Parameter<String> CLUSTER = Parameter.text("cluster", "Cluster")
+            .ifAbsent("the one that is configured for builds")
+            .help("The cluster whose nodes build a Dockerfile.");
+    static final Parameter<List<String>> ALLOW = Parameter.texts("allow", "Files that may look like credentials")
+            .help("Files beside a Dockerfile that look like credentials and may be sent to the builder all the same,"
+                    + " named as in the refusal. An image.yaml names its own.");
+
+    public static final StepSpec SPEC = StepSpec.of("buildBaseImage", "build a base image")
+            .help("Builds a version of the base image of an application type from a folder, and releases it.")
+            .parameters(
+                    TYPE,
+                    DEFINITION,
+                    TAG,
+                    ImageParameters.REGISTRY,
+                    RELEASE,
+                    CLUSTER,
+                    ALLOW,
+                    ImageParameters.SOURCE,
+                    ImageParameters.REVISION,
+                    ImageParameters.CREATED)
+            .first(RELEASE);
 
     public BuildBaseImageArgs {
         allow = List.copyOf(allow);
@@ -53,20 +89,16 @@ public record BuildBaseImageArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static BuildBaseImageArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(ImageSpecs.BUILD_BASE_IMAGE, given);
-        ImageArgumentReader images = new ImageArgumentReader(reader);
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
         BuildBaseImageArgs args = new BuildBaseImageArgs(
-                images.repository("type"),
-                images.inside("definition").orElse(""),
-                images.tag(),
-                images.registry(),
-                reader.flag("release"),
-                reader.text("cluster"),
-                reader.texts("allow"),
-                images.origin());
-        if (args.tag().equals(BaseImages.RELEASED)) {
-            reader.bad("tag", "marks the released version; give the version a name of its own and say release: true");
-        }
+                reader.get(TYPE),
+                reader.get(DEFINITION).orElse(""),
+                reader.get(TAG),
+                reader.find(ImageParameters.REGISTRY),
+                reader.get(RELEASE),
+                reader.find(CLUSTER),
+                reader.get(ALLOW),
+                ImageParameters.origin(reader));
         reader.end();
         return args;
     }

@@ -6,10 +6,13 @@ import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
+import io.jenkins.plugins.greyrelease.step.Argument;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterlessTask;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +32,37 @@ import java.util.Optional;
 public record HarborSyncArgs(
         ImageRef image, List<String> to, Via via, Duration timeout, Optional<Severity> maxSeverity, boolean signed)
         implements ClusterlessTask {
-    private static final Duration USUAL = Duration.ofHours(1);
+    static final Parameter<ImageRef> IMAGE = Parameter.text("image", "Image")
+            .required()
+            .help("The image, by digest or by a tag that is looked up once; with a tag and a digest, the copies have"
+                    + " the tag too.")
+            .parsedBy(HarborSyncArgs::image);
+    static final Parameter<List<String>> TO = Parameter.texts("to", "Destination registries")
+            .required()
+            .help("Names of registries of the fleet. Each gets the image from its upstream, if that gets it as well,"
+                    + " else from where the image is.")
+            .parsedBy(HarborSyncArgs::destinations);
+    static final Parameter<Via> VIA = Parameter.choice("via", "Way of copying", Via.class)
+            .help("How: auto (by replication where a policy of Harbor serves and delivers, else by a copy),"
+                    + " replication (starts Harbor's policy and follows it), copy (from registry to registry, only"
+                    + " what is missing).");
+    static final Parameter<Duration> TIMEOUT = Parameter.duration("timeout", "Timeout")
+            .byDefault("1h")
+            .help("How long all of it may take, scans included. What has arrived stays.")
+            .check(time -> !time.isZero(), "must be more than 0");
+    static final Parameter<Optional<Severity>> MAX_SEVERITY = Parameter.text(
+                    "maxSeverity", "Worst vulnerability allowed")
+            .ifAbsent("not asked")
+            .help("The worst vulnerability that the scan at each destination may have found: none, negligible, low,"
+                    + " medium, high or critical. Waits for the scan and begins one where there is none.")
+            .parsedBy(argument -> argument.choice(List.of(Severity.values())));
+    static final Parameter<Boolean> SIGNED = Parameter.flag("signed", "Require a signature")
+            .help("Whether a signature of the image has to be at each destination too. It is brought along, not"
+                    + " checked.");
+
+    public static final StepSpec SPEC = StepSpec.of("harborSync", "copy an image to registries")
+            .help("Brings one image, by digest, to other registries and proves that it is there.")
+            .parameters(IMAGE, TO, VIA, TIMEOUT, MAX_SEVERITY, SIGNED);
 
     /** Replaces an invalid image until all problems are reported. */
     private static final ImageRef NO_IMAGE = ImageRef.of("none");
@@ -45,47 +78,39 @@ public record HarborSyncArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static HarborSyncArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(HarborSyncSpec.HARBOR_SYNC, given);
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
         HarborSyncArgs args = new HarborSyncArgs(
-                image(reader),
-                destinations(reader),
-                reader.choice("via", Via.AUTO, List.of(Via.values())),
-                timeout(reader),
-                Optional.ofNullable(reader.choice("maxSeverity", null, List.of(Severity.values()))),
-                reader.flag("signed"));
+                reader.get(IMAGE),
+                reader.get(TO),
+                reader.get(VIA),
+                reader.get(TIMEOUT),
+                reader.get(MAX_SEVERITY),
+                reader.get(SIGNED));
         reader.end();
         return args;
     }
 
-    private static ImageRef image(ArgumentReader reader) {
-        Optional<String> text = reader.text("image");
+    private static ImageRef image(Argument argument) {
+        Optional<String> text = argument.text();
         try {
             ImageRef image = text.map(ImageRef::of).orElse(NO_IMAGE);
             if (text.isPresent() && image.tag().isEmpty() && image.digest().isEmpty()) {
-                reader.bad("image", "must have a tag or a digest, such as registry.example/shop/cart:1.4.0");
+                argument.bad("must have a tag or a digest, such as registry.example/shop/cart:1.4.0");
             }
             return image;
         } catch (IllegalArgumentException e) {
-            reader.bad("image", NamePatterns.IMAGE_ALLOWED);
+            argument.bad(NamePatterns.IMAGE_ALLOWED);
             return NO_IMAGE;
         }
     }
 
-    private static List<String> destinations(ArgumentReader reader) {
-        List<String> to = reader.texts("to");
+    private static List<String> destinations(Argument argument) {
+        List<String> to = argument.texts();
         to.stream()
                 .filter(name -> to.indexOf(name) != to.lastIndexOf(name))
                 .distinct()
-                .forEach(name -> reader.bad("to", "names '" + name + "' twice"));
+                .forEach(name -> argument.bad("names '" + name + "' twice"));
         return to;
-    }
-
-    private static Duration timeout(ArgumentReader reader) {
-        Duration timeout = reader.duration("timeout").orElse(USUAL);
-        if (timeout.isZero()) {
-            reader.bad("timeout", "must be more than 0");
-        }
-        return timeout;
     }
 
     /** Only existing registries; unknown ones are reported when the task begins. */

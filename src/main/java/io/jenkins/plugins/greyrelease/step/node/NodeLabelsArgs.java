@@ -2,9 +2,13 @@ package io.jenkins.plugins.greyrelease.step.node;
 
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.step.Argument;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
+import io.jenkins.plugins.greyrelease.step.CommonParameters;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepTask;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.util.LinkedHashMap;
@@ -25,6 +29,23 @@ import java.util.concurrent.CompletableFuture;
 public record NodeLabelsArgs(
         Optional<String> file, Map<String, String> columns, List<String> clusters, boolean apply, boolean force)
         implements StepTask {
+    static final Parameter<String> FILE = Parameter.text("file", "File")
+            .ifAbsent("the CMDB is asked")
+            .help("CSV or JSON of the workspace with the columns 'node' and, if names are there twice, 'cluster'.");
+    static final Parameter<Map<String, String>> COLUMNS = Parameter.texts("columns", "Columns that become labels")
+            .ifAbsent("each column is a label of its name")
+            .help("Columns and the labels that they become, such as 'rack=topology.example/rack'; others are left out.")
+            .parsedBy(NodeLabelsArgs::columns);
+    static final Parameter<List<String>> CLUSTERS = CommonParameters.CLUSTERS.ifAbsent("all");
+    static final Parameter<Boolean> APPLY = Parameter.flag("apply", "Apply the changes")
+            .help("Whether nodes are changed. Without it the step only shows what it would change.");
+    static final Parameter<Boolean> FORCE = Parameter.flag("force", "Accept risks to workloads")
+            .help("Also makes changes that can disrupt workloads, such as removing a label that pods select.");
+
+    public static final StepSpec SPEC = StepSpec.of("nodeLabels", "label nodes by a table")
+            .help("Labels nodes as a table says, such as with their racks and machine types.")
+            .parameters(FILE, COLUMNS, CLUSTERS, APPLY, FORCE)
+            .first(FILE, COLUMNS, CLUSTERS, APPLY);
 
     public NodeLabelsArgs {
         columns = new LinkedHashMap<>(columns);
@@ -38,27 +59,32 @@ public record NodeLabelsArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static NodeLabelsArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(NodeLabelsSpec.NODE_LABELS, given);
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
+        Map<String, String> columns = reader.get(COLUMNS);
+        NodeLabelsArgs args = new NodeLabelsArgs(
+                reader.find(FILE), columns, reader.get(CLUSTERS), reader.get(APPLY), reader.get(FORCE));
+        reader.end();
+        return args;
+    }
+
+    private static Map<String, String> columns(Argument argument) {
         Map<String, String> columns = new LinkedHashMap<>();
-        for (String each : reader.texts("columns")) {
+        for (String each : argument.texts()) {
             String[] two = each.split("=", 2);
             String column = two[0].strip();
             String label = two[two.length - 1].strip();
             Optional<String> wrong = LabelText.wrongKey(label);
             if (wrong.isPresent()) {
-                reader.bad("columns", wrong.get());
+                argument.bad(wrong.get());
             } else if (!columns.getOrDefault(column, label).equals(label)) {
-                reader.bad("columns", "the column '" + column + "' is mapped to two labels. Keep one of them");
+                argument.bad("the column '" + column + "' is mapped to two labels. Keep one of them");
             } else if (!columns.containsKey(column) && columns.containsValue(label)) {
-                reader.bad("columns", "two columns are mapped to the label '" + label + "'. Keep one of them");
+                argument.bad("two columns are mapped to the label '" + label + "'. Keep one of them");
             } else {
                 columns.put(column, label);
             }
         }
-        NodeLabelsArgs args = new NodeLabelsArgs(
-                reader.text("file"), columns, reader.texts("clusters"), reader.flag("apply"), reader.flag("force"));
-        reader.end();
-        return args;
+        return columns;
     }
 
     /** Nodes are in none: all must be allowed. */

@@ -1,15 +1,19 @@
 package io.jenkins.plugins.greyrelease.step.node;
 
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.FAIL_ON_UNSTABLE;
+
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.manifest.SpreadPatch;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
+import io.jenkins.plugins.greyrelease.step.Argument;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
-import io.jenkins.plugins.greyrelease.step.CheckParameters;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.ProposedRelease;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepTask;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
@@ -30,9 +34,31 @@ import java.util.concurrent.CompletableFuture;
 public record RackSpreadArgs(
         String namespace, List<String> clusters, String label, int share, Optional<Map<String, Object>> canaryBatch)
         implements StepTask {
-    static final String ZONE = "topology.kubernetes.io/zone";
+    static final Parameter<String> LABEL = Parameter.text("label", "Label of the nodes")
+            .byDefault("topology.kubernetes.io/zone")
+            .help("The label of nodes that says in which rack they are; nodeLabels can set it.")
+            .parsedBy(RackSpreadArgs::label);
+    static final Parameter<Integer> SHARE = Parameter.integer("share", "Most pods on one rack (percent)", 1, 99)
+            .byDefault(50)
+            .help("How many percent of its pods an app may have on one rack.");
+    static final Parameter<String> APPLY = Parameter.text("apply", "Application that gets the constraint")
+            .ifAbsent("nothing is changed")
+            .help("The Deployment that gets the constraint, such as 'cart' or 'shop/cart'.");
 
-    private static final String NAMESPACE = "namespace";
+    public static final StepSpec SPEC = StepSpec.of("rackSpread", "spread apps over racks")
+            .help(
+                    "Says which apps would lose too many pods with one rack, and why. With 'apply' it releases the"
+                            + " missing spread constraint of one of them in batches; a block is then the check after each batch.")
+            .parameters(
+                    ProposedRelease.NAMESPACE,
+                    ProposedRelease.CLUSTERS,
+                    LABEL,
+                    SHARE,
+                    APPLY,
+                    ProposedRelease.BATCHES,
+                    FAIL_ON_UNSTABLE)
+            .first(ProposedRelease.NAMESPACE, ProposedRelease.CLUSTERS, LABEL, APPLY)
+            .block(StepSpec.Block.OPTIONAL);
 
     public RackSpreadArgs {
         clusters = List.copyOf(clusters);
@@ -45,30 +71,36 @@ public record RackSpreadArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static RackSpreadArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(RackSpreadSpec.RACK_SPREAD, given);
-        String label = reader.text("label").orElse(ZONE);
-        LabelText.malformed(label).ifPresent(why -> reader.bad("label", why));
-        String namespace = reader.text(NAMESPACE, "", NamePatterns.LABEL, NamePatterns.LABEL_ALLOWED);
-        List<String> clusters = reader.texts("clusters");
-        int share = reader.integer("share", 50, 1, 99);
-        Optional<String> app = reader.text(RackSpreadSpec.APPLY);
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
+        String label = reader.get(LABEL);
+        String namespace = reader.get(ProposedRelease.NAMESPACE);
+        List<String> clusters = reader.get(ProposedRelease.CLUSTERS);
+        int share = reader.get(SHARE);
+        Optional<String> app = reader.find(APPLY);
         if (app.filter(each -> !isIn(each, namespace)).isPresent()) {
             reader.bad(
-                    RackSpreadSpec.APPLY,
+                    APPLY,
                     "must be a Deployment, such as 'cart' or 'shop/cart'"
                             + (namespace.isEmpty() ? "" : ", of namespace " + namespace));
         }
-        reader.flag(CheckParameters.FAIL_ON_UNSTABLE.name());
+        reader.get(FAIL_ON_UNSTABLE);
         reader.end();
         Optional<Map<String, Object>> release =
                 app.map(each -> ProposedRelease.of(reader, each, SpreadPatch.over(label)));
         release.ifPresent(CanaryBatchArgs::from);
         return new RackSpreadArgs(
-                release.map(each -> String.valueOf(each.get(NAMESPACE))).orElse(namespace),
+                release.map(each -> String.valueOf(each.get(ProposedRelease.NAMESPACE.name())))
+                        .orElse(namespace),
                 clusters,
                 label,
                 share,
                 release);
+    }
+
+    private static String label(Argument argument) {
+        Optional<String> label = argument.text();
+        label.flatMap(LabelText::malformed).ifPresent(argument::bad);
+        return label.orElse("");
     }
 
     private static boolean isIn(String app, String namespace) {

@@ -1,13 +1,20 @@
 package io.jenkins.plugins.greyrelease.step.pod;
 
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.APP;
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.CLUSTERS;
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.NAMESPACE;
+
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.CommonParameters;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepTask;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.time.Duration;
@@ -35,11 +42,27 @@ public record IsolatePodArgs(
         Duration keep,
         boolean force)
         implements StepTask {
+    static final Parameter<String> POD = Parameter.text("pod", "Pod")
+            .required()
+            .help("Name of the pod, or 'worst' for the one with the most restarts in all clusters.")
+            .matching(NamePatterns.NAME, NamePatterns.NAME_ALLOWED);
+    static final Parameter<LabelSelector> POD_SELECTOR = CommonParameters.POD_SELECTOR.help(
+            "Labels such as 'version=2,!canary': only a pod with these labels is taken. In the block of a"
+                    + " release, env.GREY_SELECTOR is for the new version.");
+    static final Parameter<Duration> KEEP = Parameter.duration("keep", "Time until it ends")
+            .byDefault("4h")
+            .help("How long the isolated pod runs before its node ends it.")
+            .check(time -> time.toMinutes() >= 1 && time.compareTo(Duration.ofDays(30)) <= 0, "must be from 1m to 30d");
+    static final Parameter<Boolean> FORCE = Parameter.flag("force", "Take a pod that is needed")
+            .help("Whether a ready pod is taken even if a disruption budget forbids it, or if no other pod is ready.");
+
+    public static final StepSpec SPEC = StepSpec.of("isolatePod", "isolate a pod for analysis")
+            .help("Takes a pod out of its ReplicaSet and its Services for analysis; another one takes its place.")
+            .parameters(APP, POD, NAMESPACE, CLUSTERS, POD_SELECTOR, KEEP, FORCE)
+            .first(NAMESPACE, CLUSTERS, KEEP);
+
     /** Instead of a pod's name. */
     static final String WORST = "worst";
-
-    private static final Duration LEAST = Duration.ofMinutes(1);
-    private static final Duration MOST = Duration.ofDays(30);
 
     public IsolatePodArgs {
         clusters = List.copyOf(clusters);
@@ -52,20 +75,16 @@ public record IsolatePodArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static IsolatePodArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(IsolatePodSpec.ISOLATE_POD, given);
-        Duration keep = reader.duration("keep").orElse(Duration.ofHours(4));
-        if (keep.compareTo(LEAST) < 0 || keep.compareTo(MOST) > 0) {
-            reader.bad("keep", "must be from 1m to 30d");
-        }
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
+        Duration keep = reader.get(KEEP);
         IsolatePodArgs args = new IsolatePodArgs(
-                reader.texts("clusters"),
-                reader.text("namespace", "default", NamePatterns.LABEL, NamePatterns.LABEL_ALLOWED),
-                reader.text("app", "", NamePatterns.NAME, NamePatterns.NAME_ALLOWED),
-                Optional.of(reader.text("pod", WORST, NamePatterns.NAME, NamePatterns.NAME_ALLOWED))
-                        .filter(pod -> !pod.equals(WORST)),
-                reader.selector("podSelector"),
+                reader.get(CLUSTERS),
+                reader.get(NAMESPACE),
+                reader.get(APP),
+                reader.find(POD).filter(pod -> !pod.equals(WORST)),
+                reader.get(POD_SELECTOR),
                 keep,
-                reader.flag("force"));
+                reader.get(FORCE));
         reader.end();
         return args;
     }

@@ -1,5 +1,10 @@
 package io.jenkins.plugins.greyrelease.step.pod;
 
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.APP;
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.CLUSTERS;
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.NAMESPACE;
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.POD_SELECTOR;
+
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -7,10 +12,13 @@ import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
+import io.jenkins.plugins.greyrelease.step.Argument;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepTask;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.time.Duration;
@@ -43,13 +51,57 @@ public record PodExecArgs(
         Limits limits,
         boolean ignoresFailures)
         implements StepTask {
-    private static final Pattern USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}");
+    static final Parameter<List<String>> COMMAND = Parameter.texts("command", "Command")
+            .required()
+            .help("A text is run by the container's sh; a list is a program and its arguments.")
+            .parsedBy(PodExecArgs::words);
+    static final Parameter<String> IMAGE = Parameter.text("image", "Image")
+            .ifAbsent("all versions")
+            .help("Only pods that run this image: the tag of the app's image, such as '2.0', or the name and tag or"
+                    + " the whole reference of any image in the pod.");
+    static final Parameter<String> CONTAINER = Parameter.text("container", "Container")
+            .ifAbsent("the one that the pod names as its default, else the first")
+            .help("Name of the container.")
+            .matching(NamePatterns.LABEL, NamePatterns.LABEL_ALLOWED);
+    static final Parameter<String> AS_USER = Parameter.text("asUser", "User")
+            .ifAbsent("the user of the container")
+            .help("Runs it as this user, if the image has su-exec, setpriv or runuser.")
+            .matching(Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}"), "must be a user's name or number");
+    static final Parameter<Duration> TIMEOUT = Parameter.duration("timeout", "Timeout")
+            .byDefault("1m")
+            .help("How long the command may take in each pod.")
+            .check(time -> !time.isZero() && time.compareTo(Duration.ofHours(1)) <= 0, "must be from 1s to 1h");
+    static final Parameter<Integer> MAX_PARALLEL = Parameter.integer("maxParallel", "Pods at the same time", 1, 100)
+            .byDefault(10)
+            .help("In how many pods it runs at the same time.");
+    static final Parameter<Integer> MAX_OUTPUT = Parameter.integer("maxOutput", "Kilobytes of output", 1, 10_000)
+            .byDefault(64)
+            .help("How many kilobytes of output are kept for each pod.");
+    static final Parameter<OnFailure> ON_FAILURE = Parameter.choice("onFailure", "On failure", OnFailure.class)
+            .help("If the command fails in a pod: fail the step, or only return the exit codes.");
+
+    public static final StepSpec SPEC = StepSpec.of("podExec", "run a command in pods")
+            .help("Runs a command in all pods of an app, or of one version, in all clusters.")
+            .parameters(
+                    APP,
+                    COMMAND,
+                    NAMESPACE,
+                    CLUSTERS,
+                    IMAGE,
+                    POD_SELECTOR,
+                    CONTAINER,
+                    AS_USER,
+                    TIMEOUT,
+                    MAX_PARALLEL,
+                    MAX_OUTPUT,
+                    ON_FAILURE)
+            .first(NAMESPACE, CLUSTERS, IMAGE);
 
     /**
      * Runs the rest of the command as the user that is its first word, by whatever the image has. {@code setpriv} of
      * BusyBox cannot do it, so it is tried first.
      */
-    private static final String AS_USER = """
+    private static final String SWITCH_USER = """
             u=$1; shift
             if command -v su-exec >/dev/null 2>&1; then exec su-exec "$u" "$@"; fi
             g=$(id -g "$u") || exit 126
@@ -83,27 +135,19 @@ public record PodExecArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static PodExecArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(PodExecSpec.POD_EXEC, given);
-        Duration time = reader.duration("timeout").orElse(Duration.ofMinutes(1));
-        if (time.isZero() || time.compareTo(Duration.ofHours(1)) > 0) {
-            reader.bad("timeout", "must be from 1s to 1h");
-        }
-        Optional<String> user = Optional.of(reader.text("asUser", "", USER, "must be a user's name or number"))
-                .filter(name -> !name.isEmpty());
-        List<String> words = words(reader);
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
+        Duration time = reader.get(TIMEOUT);
+        Optional<String> user = reader.find(AS_USER);
+        List<String> words = reader.get(COMMAND);
         PodExecArgs args = new PodExecArgs(
-                reader.texts("clusters"),
-                reader.text("namespace", "default", NamePatterns.LABEL, NamePatterns.LABEL_ALLOWED),
-                reader.text("app", "", NamePatterns.NAME, NamePatterns.NAME_ALLOWED),
+                reader.get(CLUSTERS),
+                reader.get(NAMESPACE),
+                reader.get(APP),
                 user.map(name -> as(name, words)).orElse(words),
-                new Which(reader.text("image"), reader.selector("podSelector")),
-                Optional.of(reader.text("container", "", NamePatterns.LABEL, NamePatterns.LABEL_ALLOWED))
-                        .filter(name -> !name.isEmpty()),
-                new Limits(
-                        time,
-                        reader.integer("maxParallel", 10, 1, 100),
-                        reader.integer("maxOutput", 64, 1, 10_000) * 1000),
-                reader.choice("onFailure", OnFailure.FAIL, List.of(OnFailure.values())) == OnFailure.IGNORE);
+                new Which(reader.find(IMAGE), reader.get(POD_SELECTOR)),
+                reader.find(CONTAINER),
+                new Limits(time, reader.get(MAX_PARALLEL), reader.get(MAX_OUTPUT) * 1000),
+                reader.get(ON_FAILURE) == OnFailure.IGNORE);
         reader.end();
         return args;
     }
@@ -115,19 +159,19 @@ public record PodExecArgs(
     }
 
     /** As they were given: blanks in arguments may have a meaning. */
-    private static List<String> words(ArgumentReader reader) {
-        Object command = reader.value("command");
+    private static List<String> words(Argument argument) {
+        Object command = argument.value();
         if (!(command instanceof Collection<?> many)) {
-            return reader.text("command").map(text -> List.of("sh", "-c", text)).orElse(List.of());
+            return argument.text().map(text -> List.of("sh", "-c", text)).orElse(List.of());
         }
         if (many.isEmpty() || many.stream().anyMatch(word -> word instanceof Collection || word instanceof Map)) {
-            reader.bad("command", "must be a text, or a list of a program and its arguments");
+            argument.bad("must be a text, or a list of a program and its arguments");
         }
         return many.stream().map(String::valueOf).toList();
     }
 
     private static List<String> as(String user, List<String> words) {
-        List<String> all = new ArrayList<>(List.of("sh", "-c", AS_USER, "sh", user));
+        List<String> all = new ArrayList<>(List.of("sh", "-c", SWITCH_USER, "sh", user));
         all.addAll(words);
         return all;
     }

@@ -1,5 +1,10 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.APP;
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.CLUSTERS;
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.FAIL_ON_UNSTABLE;
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.NAMESPACE;
+
 import io.jenkins.plugins.greyrelease.plan.BatchSize;
 import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.release.Batches;
@@ -13,6 +18,9 @@ import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.Parameter;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +65,139 @@ public record CanaryBatchArgs(
         boolean gitopsHandled,
         boolean supersede,
         List<String> without) {
+    static final Parameter<String> IMAGE = Parameter.text("image", "Image")
+            .help("The new image, with tag or digest; or give 'manifest', 'config' or 'patch'.")
+            .matching(NamePatterns.IMAGE, NamePatterns.IMAGE_ALLOWED);
+    static final Parameter<String> MANIFEST = Parameter.text("manifest", "Manifest file")
+            .help("File with the Deployment's YAML, if more changes than the image.");
+    static final Parameter<String> CONTAINER = Parameter.text("container", "Container")
+            .ifAbsent("all that run the image of the app")
+            .help("The one container whose image changes.")
+            .matching(NamePatterns.LABEL, NamePatterns.LABEL_ALLOWED);
+    static final Parameter<List<BatchSize>> BATCHES = Parameter.batches("batches", "Batches")
+            .required()
+            .help("Sizes in order: pods, '25%' of the total, or 'rest'.");
+    static final Parameter<Spread> SPREAD = Parameter.choice("spread", "Order of the batches", Spread.class)
+            .help("How batches go over the clusters: sequence (one cluster after the other), even (each batch over"
+                    + " all clusters), fill (counted over the fleet, first cluster first).");
+    static final Parameter<Integer> MAX_PARALLEL = Parameter.integer("maxParallel", "Clusters at the same time", 1, 100)
+            .byDefault(1)
+            .help("Clusters at once in 'sequence'.");
+    static final Parameter<Capacity> CAPACITY = Parameter.choice(
+                    "capacity", "Capacity while versions change", Capacity.class)
+            .help("auto (surge with an autoscaler), replace (stable shrinks as the canary grows), surge.");
+    static final Parameter<String> MAX_SURGE = Parameter.amount("maxSurge", "Max surge")
+            .ifAbsent("the Deployment's")
+            .help("Extra pods at most.");
+    static final Parameter<String> MAX_UNAVAILABLE = Parameter.amount("maxUnavailable", "Max unavailable")
+            .ifAbsent("0, or the Deployment's where its maxSurge is 0")
+            .help("Missing pods at most.");
+    static final Parameter<Duration> MIN_READY_SECONDS = Parameter.duration("minReadySeconds", "Min ready seconds")
+            .ifAbsent("the Deployment's")
+            .help("How long a pod is ready to count.");
+    static final Parameter<Duration> PROGRESS_DEADLINE = Parameter.duration("progressDeadline", "Progress deadline")
+            .byDefault(Timing.DEFAULT.progressDeadline())
+            .help("How long pods may take to come up.")
+            .checkLast(time -> !time.isZero(), "must be more than 0");
+    static final Parameter<Duration> SOAK = Parameter.duration("soak", "Soak time")
+            .byDefault(Timing.DEFAULT.soak())
+            .help("How long to watch at full size before the old pods go.");
+    static final Parameter<OnFailure> ON_FAILURE = Parameter.choice("onFailure", "On failure", OnFailure.class)
+            .help("What a failed check or failing pods lead to: rollback (everything this release touched), pause (a"
+                    + " person decides), continue (with the next cluster).");
+    static final Parameter<OnFailure> ON_ABORT = Parameter.choice(
+                    "onAbort", "On abort", List.of(OnFailure.ROLLBACK, OnFailure.PAUSE))
+            .help("What an abort leads to: rollback or pause.");
+    static final Parameter<Integer> MAX_FAILED_CLUSTERS = Parameter.integer(
+                    "maxFailedClusters", "Clusters that may fail", 0, 1000)
+            .byDefault(FailurePolicy.DEFAULT.maxFailedClusters())
+            .help("How many clusters 'continue' may leave behind.");
+    static final Parameter<Boolean> STRICT = Parameter.flag("strict", "Refuse batches beyond the total")
+            .help("Whether batches beyond the total are an error.");
+    static final Parameter<Gitops> GITOPS = Parameter.choice("gitops", "Apps of Argo CD, Flux or Helm", Gitops.class)
+            .help("Apps of Argo CD, Flux or Helm: refuse, or handled (the pipeline writes the version back).");
+    static final Parameter<String> PLAN = Parameter.text("plan", "Saved plan")
+            .ifAbsent("none")
+            .help("File that 'grey plan --against live --out' wrote: the release is refused if it is another one, or"
+                    + " if the clusters have changed since.");
+    static final Parameter<Boolean> SUPERSEDE = Parameter.flag("supersede", "Supersede a release under way")
+            .help("Whether another release of the app that is under way in these clusters is rolled back first,"
+                    + " instead of refusing this one.");
+    static final Parameter<List<String>> WITHOUT = Parameter.texts("without", "Clusters to leave out")
+            .ifAbsent("none")
+            .help("Clusters that are down or gone: the release goes on without them, and the next one brings them"
+                    + " along.");
+    static final Parameter<Duration> HOLD = Parameter.duration("hold", "Keep the old pods for")
+            .byDefault(Timing.DEFAULT.soak())
+            .help("How long the old pods stay after the switch; a rollback is one write meanwhile.");
+    static final Parameter<Object> TESTER_TRAFFIC = TrafficArgument.PARAMETER
+            .ifAbsent("all routes, or the Services")
+            .help("A map: match (requests of testers, which get the new version at once), routes. In a form:"
+                    + " match=header X-Canary: yes.");
+
+    public static final StepSpec SPEC = StepSpec.of("canaryBatch", "release an app in batches")
+            .help("Releases an app in batches over clusters; the block runs after each batch and is its check."
+                    + " Clusters where the app is scaled to zero come last, without a check. Where no cluster has a"
+                    + " pod, the block runs once, before anything is changed.")
+            .parameters(
+                    APP,
+                    IMAGE,
+                    MANIFEST,
+                    ConfigArgument.PARAMETER,
+                    PatchArgument.PARAMETER,
+                    NAMESPACE,
+                    CONTAINER,
+                    CLUSTERS,
+                    BATCHES,
+                    SPREAD,
+                    MAX_PARALLEL,
+                    CAPACITY,
+                    MAX_SURGE,
+                    MAX_UNAVAILABLE,
+                    MIN_READY_SECONDS,
+                    PROGRESS_DEADLINE,
+                    SOAK,
+                    ON_FAILURE,
+                    FAIL_ON_UNSTABLE,
+                    ON_ABORT,
+                    MAX_FAILED_CLUSTERS,
+                    TrafficArgument.PARAMETER,
+                    STRICT,
+                    GITOPS,
+                    PLAN,
+                    SUPERSEDE,
+                    WITHOUT)
+            .first(IMAGE, NAMESPACE, CLUSTERS, ON_FAILURE)
+            .block(StepSpec.Block.REQUIRED);
+
+    /** A release in one batch, which gets all requests when its check has passed. */
+    public static final StepSpec BLUE_GREEN = StepSpec.of("blueGreen", "release an app all at once, after a check")
+            .help("Brings all pods of the new version up beside the old ones. The block is the check; only testers"
+                    + " reach the new version until it has passed. Then all requests go to the new version at once.")
+            .parameters(
+                    APP,
+                    IMAGE,
+                    MANIFEST,
+                    ConfigArgument.PARAMETER,
+                    PatchArgument.PARAMETER,
+                    NAMESPACE,
+                    CONTAINER,
+                    CLUSTERS,
+                    MAX_PARALLEL,
+                    MAX_SURGE,
+                    MIN_READY_SECONDS,
+                    PROGRESS_DEADLINE,
+                    ON_FAILURE,
+                    FAIL_ON_UNSTABLE,
+                    ON_ABORT,
+                    MAX_FAILED_CLUSTERS,
+                    GITOPS,
+                    SUPERSEDE,
+                    WITHOUT,
+                    HOLD,
+                    TESTER_TRAFFIC)
+            .first(IMAGE, NAMESPACE, CLUSTERS)
+            .block(StepSpec.Block.REQUIRED);
 
     /** The problem with {@code maxParallel} for other values of {@code spread}. */
     static final String ONLY_IN_SEQUENCE = "is only for spread: 'sequence'; a wave goes to all its clusters at once";
@@ -78,8 +219,8 @@ public record CanaryBatchArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static CanaryBatchArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(CanaryBatchSpec.CANARY_BATCH, given);
-        return read(reader, batches(reader), timing(reader, "soak"), TrafficArgument.read(reader));
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
+        return read(reader, batches(reader), timing(reader, SOAK), TrafficArgument.read(reader));
     }
 
     /**
@@ -89,75 +230,59 @@ public record CanaryBatchArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static CanaryBatchArgs blueGreen(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(BlueGreenSpec.BLUE_GREEN, given);
+        ArgumentReader reader = new ArgumentReader(BLUE_GREEN, given);
         TrafficPolicy traffic = TrafficArgument.read(reader);
         if (traffic.isApart()) {
-            reader.bad(TrafficArgument.NAME, "must have match and routes alone: all requests are switched at once");
+            reader.bad(
+                    TrafficArgument.PARAMETER, "must have match and routes alone: all requests are switched at once");
         }
-        int parallel = reader.integer("maxParallel", 1, 1, 100);
+        int parallel = reader.get(MAX_PARALLEL);
         return read(
                 reader,
                 new Batches(List.of(new BatchSize.Rest()), Spread.SEQUENCE, parallel, false),
-                timing(reader, BlueGreenSpec.HOLD),
+                timing(reader, HOLD),
                 traffic.switching());
     }
 
     private static CanaryBatchArgs read(ArgumentReader reader, Batches batches, Timing timing, TrafficPolicy traffic) {
-        Optional<String> container = Optional.of(
-                        reader.text("container", "", NamePatterns.LABEL, NamePatterns.LABEL_ALLOWED))
-                .filter(name -> !name.isEmpty());
+        Optional<String> container = reader.find(CONTAINER);
         CanaryBatchArgs args = new CanaryBatchArgs(
-                reader.text("app", "", NamePatterns.NAME, NamePatterns.NAME_ALLOWED),
-                Optional.of(reader.text("image", "", NamePatterns.IMAGE, NamePatterns.IMAGE_ALLOWED))
-                        .filter(image -> !image.isEmpty()),
-                reader.text("manifest"),
+                reader.get(APP),
+                reader.find(IMAGE),
+                reader.find(MANIFEST),
                 ConfigArgument.read(reader, container),
                 PatchArgument.read(reader),
-                reader.text("namespace", "default", NamePatterns.LABEL, NamePatterns.LABEL_ALLOWED),
+                reader.get(NAMESPACE),
                 container,
-                reader.texts("clusters"),
+                reader.get(CLUSTERS),
                 batches,
                 limits(reader),
                 timing,
                 failures(reader),
-                reader.flag("failOnUnstable"),
+                reader.get(FAIL_ON_UNSTABLE),
                 traffic,
-                reader.choice("gitops", Gitops.REFUSE, List.of(Gitops.values())) == Gitops.HANDLED,
-                reader.flag("supersede"),
-                reader.texts("without"));
+                reader.get(GITOPS) == Gitops.HANDLED,
+                reader.get(SUPERSEDE),
+                reader.get(WITHOUT));
         args.checkTogether(reader);
         reader.end();
         return args;
     }
 
     private static Batches batches(ArgumentReader reader) {
-        return new Batches(
-                reader.batches("batches", List.of()),
-                reader.choice("spread", Spread.SEQUENCE, List.of(Spread.values())),
-                reader.integer("maxParallel", 1, 1, 100),
-                reader.flag("strict"));
+        return new Batches(reader.get(BATCHES), reader.get(SPREAD), reader.get(MAX_PARALLEL), reader.get(STRICT));
     }
 
     private static PodLimits limits(ArgumentReader reader) {
-        return new PodLimits(
-                reader.choice("capacity", PodLimits.DEFAULT.capacity(), List.of(Capacity.values())),
-                reader.amount("maxSurge"),
-                reader.amount("maxUnavailable"));
+        return new PodLimits(reader.get(CAPACITY), reader.find(MAX_SURGE), reader.find(MAX_UNAVAILABLE));
     }
 
-    private static Timing timing(ArgumentReader reader, String soak) {
-        return new Timing(
-                reader.duration("minReadySeconds"),
-                reader.duration("progressDeadline").orElse(Timing.DEFAULT.progressDeadline()),
-                reader.duration(soak).orElse(Timing.DEFAULT.soak()));
+    private static Timing timing(ArgumentReader reader, Parameter<Duration> soak) {
+        return new Timing(reader.find(MIN_READY_SECONDS), reader.get(PROGRESS_DEADLINE), reader.get(soak));
     }
 
     private static FailurePolicy failures(ArgumentReader reader) {
-        FailurePolicy usual = FailurePolicy.DEFAULT;
-        return new FailurePolicy(
-                reader.choice("onFailure", usual.onFailure(), List.of(OnFailure.values())),
-                reader.choice("onAbort", usual.onAbort(), List.of(OnFailure.ROLLBACK, OnFailure.PAUSE)),
-                reader.integer("maxFailedClusters", usual.maxFailedClusters(), 0, 1000));
+        return new FailurePolicy(reader.get(ON_FAILURE), reader.get(ON_ABORT), reader.get(MAX_FAILED_CLUSTERS));
     }
 
     private void checkTogether(ArgumentReader reader) {
@@ -171,36 +296,34 @@ public record CanaryBatchArgs(
             reader.problem("maxFailedClusters: is 0; onFailure: 'continue' needs the number of clusters that may fail,"
                     + " from 1");
         } else if (!goesOn && failures.maxFailedClusters() > 0) {
-            reader.misplaced("maxFailedClusters", "is only for onFailure: 'continue'");
+            reader.misplaced(MAX_FAILED_CLUSTERS, "is only for onFailure: 'continue'");
         }
         if (isZero(limits.maxUnavailable().orElse("0"))
                 && limits.maxSurge().filter(CanaryBatchArgs::isZero).isPresent()) {
-            reader.bad("maxSurge", "must be more than 0, or maxUnavailable must be: with neither no pod can change");
-        }
-        if (timing.progressDeadline().isZero()) {
-            reader.bad("progressDeadline", "must be more than 0");
+            reader.bad(MAX_SURGE, "must be more than 0, or maxUnavailable must be: with neither no pod can change");
         }
     }
 
     /** What is new: an image, a manifest, a configuration or a patch. */
     private void checkVersion(ArgumentReader reader) {
-        if (reader.has("image") && reader.has("manifest")) {
+        if (reader.has(IMAGE) && reader.has(MANIFEST)) {
             reader.problem("image, manifest: both are given; give the one that says what is new");
-        } else if (Stream.of("image", "manifest", ConfigArgument.NAME, PatchArgument.NAME)
+        } else if (Stream.of(IMAGE, MANIFEST, ConfigArgument.PARAMETER, PatchArgument.PARAMETER)
                 .noneMatch(reader::has)) {
             reader.problem("image: is missing; give 'image', or 'manifest' if more than the image changes, 'config' for"
                     + " new configuration, 'patch' for other fields of the pods");
         }
-        if (reader.has(PatchArgument.NAME) && reader.has("manifest")) {
-            reader.misplaced(PatchArgument.NAME, "does not go together with 'manifest'; write it into the manifest");
+        if (reader.has(PatchArgument.PARAMETER) && reader.has(MANIFEST)) {
+            reader.misplaced(
+                    PatchArgument.PARAMETER, "does not go together with 'manifest'; write it into the manifest");
         }
-        if (reader.has("container") && reader.has("manifest")) {
-            reader.misplaced("container", "is only for 'image'; a manifest says itself what changes");
-        } else if (reader.has("container")
-                && !reader.has("image")
+        if (reader.has(CONTAINER) && reader.has(MANIFEST)) {
+            reader.misplaced(CONTAINER, "is only for 'image'; a manifest says itself what changes");
+        } else if (reader.has(CONTAINER)
+                && !reader.has(IMAGE)
                 && config.filter(each -> each.place().mountPath().isEmpty()).isPresent()) {
             reader.misplaced(
-                    "container",
+                    CONTAINER,
                     "is only for 'image', and for 'config' with a mountPath; the template says who reads the"
                             + " configuration");
         }
@@ -209,10 +332,10 @@ public record CanaryBatchArgs(
     private void checkWaves(ArgumentReader reader) {
         if (failures.onFailure() == OnFailure.CONTINUE) {
             reader.misplaced(
-                    "onFailure", "is only for spread: 'sequence'; a wave over several clusters has one verdict");
+                    ON_FAILURE, "is only for spread: 'sequence'; a wave over several clusters has one verdict");
         }
         if (batches.maxParallel() > 1) {
-            reader.misplaced("maxParallel", ONLY_IN_SEQUENCE);
+            reader.misplaced(MAX_PARALLEL, ONLY_IN_SEQUENCE);
         }
     }
 

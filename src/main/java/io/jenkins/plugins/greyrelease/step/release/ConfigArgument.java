@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.step.release;
 import io.jenkins.plugins.greyrelease.release.Configuration.Place;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,11 @@ import java.util.stream.Stream;
  * @param include files of the directory that are released although they look like local files, such as {@code .env}
  */
 public record ConfigArgument(String from, Place place, List<String> include) {
-    static final String NAME = "config";
+    static final Parameter<Object> PARAMETER = Parameter.any("config", "Configuration folder")
+            .ifAbsent("the configuration stays")
+            .help("Folder or file with new configuration; not for secrets. It becomes a ConfigMap, which the pods"
+                    + " read where their template names the ConfigMap APP-config. If it names none, say where the"
+                    + " files belong: from=conf/; mountPath=/etc/shop.");
 
     private static final Set<String> KEYS = Set.of("from", "mountPath", "replaces", "include");
     private static final String ALLOWED = "must be a folder or a file, such as 'conf/', or a map with from and one of"
@@ -45,10 +50,10 @@ public record ConfigArgument(String from, Place place, List<String> include) {
      * @param container that the release names, if any
      */
     static Optional<ConfigArgument> read(ArgumentReader reader, Optional<String> container) {
-        if (!reader.has(NAME)) {
+        if (!reader.has(PARAMETER)) {
             return Optional.empty();
         }
-        Object value = reader.value(NAME);
+        Object value = reader.value(PARAMETER);
         Map<String, String> given = new LinkedHashMap<>();
         if (value instanceof Map<?, ?> map) {
             map.forEach((key, each) -> given.put(
@@ -62,12 +67,13 @@ public record ConfigArgument(String from, Place place, List<String> include) {
         String path = given.getOrDefault("mountPath", "").replaceFirst("(?<=.)/+$", "");
         String replaces = given.getOrDefault("replaces", "");
         if (given.getOrDefault("from", "").isEmpty() || !KEYS.containsAll(given.keySet())) {
-            reader.bad(NAME, ALLOWED);
+            reader.bad(PARAMETER, ALLOWED);
         } else if (given.containsKey("mountPath") && !PATH.matcher(path).matches()) {
-            reader.bad(NAME, "has a mountPath that is no whole path of a folder in the container, such as /etc/shop");
+            reader.bad(
+                    PARAMETER, "has a mountPath that is no whole path of a folder in the container, such as /etc/shop");
         } else if (given.containsKey("replaces")
                 && !NamePatterns.NAME.matcher(replaces).matches()) {
-            reader.bad(NAME, "replaces no ConfigMap: " + NamePatterns.NAME_ALLOWED);
+            reader.bad(PARAMETER, "replaces no ConfigMap: " + NamePatterns.NAME_ALLOWED);
         } else {
             return Optional.of(new ConfigArgument(
                     given.get("from"),

@@ -4,7 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.jenkins.plugins.greyrelease.manifest.ManifestException;
 import io.jenkins.plugins.greyrelease.manifest.TemplatePatch;
 import io.jenkins.plugins.greyrelease.runtime.Json;
+import io.jenkins.plugins.greyrelease.step.Argument;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
+import io.jenkins.plugins.greyrelease.step.CommonParameters;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import io.jenkins.plugins.greyrelease.step.capacity.AdvisedPatch;
 import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
@@ -19,7 +22,10 @@ import java.util.concurrent.CompletableFuture;
  * {@code capacityAdvice} makes of it.
  */
 public sealed interface PatchArgument {
-    String NAME = "patch";
+    Parameter<Object> PARAMETER = Parameter.any("patch", "Patch of the pod template")
+            .ifAbsent("the pod template stays")
+            .help("What else changes in the pods: a patch as 'kubectl patch deployment --patch-file' takes it, of"
+                    + " spec.template alone. A file, or the patch itself; not for secrets.");
 
     /**
      * The patch. Fails with a message for the user if it cannot be read.
@@ -54,21 +60,21 @@ public sealed interface PatchArgument {
 
     /** Empty if it was not given or is wrong. */
     static Optional<PatchArgument> read(ArgumentReader reader) {
-        if (!reader.has(NAME)) {
+        if (!reader.has(PARAMETER)) {
             return Optional.empty();
         }
-        if (reader.value(NAME) instanceof Map<?, ?> map && map.get(AdvisedPatch.KEY) instanceof Map<?, ?> advice) {
+        if (reader.value(PARAMETER) instanceof Map<?, ?> map && map.get(AdvisedPatch.KEY) instanceof Map<?, ?> advice) {
             Map<String, Object> given = new LinkedHashMap<>();
             advice.forEach((name, value) -> given.put(String.valueOf(name), value));
             return advised(reader, CapacityAdviceArgs.from(given));
         }
-        String text = text(reader.value(NAME)).strip();
+        String text = text(reader.value(PARAMETER)).strip();
         boolean inline = text.startsWith("{") || text.contains("\n") || text.contains(": ");
         if (!inline) {
             return Optional.of(new File(text));
         }
         try {
-            return Optional.of(new Given(TemplatePatch.read(NAME, text)));
+            return Optional.of(new Given(TemplatePatch.read(PARAMETER.name(), text)));
         } catch (ManifestException e) {
             e.getMessage().lines().forEach(reader::problem);
             return Optional.empty();
@@ -77,13 +83,16 @@ public sealed interface PatchArgument {
 
     /** A Jenkinsfile can write this map itself, and the folder's rules are checked only for the release's own app. */
     private static Optional<PatchArgument> advised(ArgumentReader reader, CapacityAdviceArgs advice) {
+        // Read as plain text, so that an invalid name is not reported twice
         if (advice.app().isPresent()
-                && advice.app().equals(reader.text("app"))
-                && advice.namespace().equals(reader.text("namespace").orElse("default"))) {
+                && advice.app().equals(reader.get(CommonParameters.APP.parsedBy(Argument::text)))
+                && reader.get(CommonParameters.NAMESPACE.parsedBy(Argument::text))
+                        .equals(Optional.of(advice.namespace()))) {
             return Optional.of(new Advised(advice));
         }
-        reader.problem(NAME + ": " + AdvisedPatch.KEY + " must apply to the app that is released. Use the step"
-                + " capacityAdvice(apply: 'namespace/app') instead");
+        reader.problem(
+                PARAMETER.name() + ": " + AdvisedPatch.KEY + " must apply to the app that is released. Use the step"
+                        + " capacityAdvice(apply: 'namespace/app') instead");
         return Optional.empty();
     }
 

@@ -29,14 +29,14 @@ public sealed interface ReleaseRequest {
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     static ReleaseRequest of(StepSpec step, Map<String, Object> given) {
-        if (step.name().equals(CanaryBatchSpec.CANARY_BATCH.name())) {
-            String plan = String.valueOf(given.getOrDefault(CanaryBatchSpec.PLAN, ""));
+        if (step.name().equals(CanaryBatchArgs.SPEC.name())) {
+            String plan = String.valueOf(given.getOrDefault(CanaryBatchArgs.PLAN.name(), ""));
             return new Canary(CanaryBatchArgs.from(given), Optional.of(plan).filter(file -> !file.isBlank()));
         }
-        if (step.name().equals(BlueGreenSpec.BLUE_GREEN.name())) {
+        if (step.name().equals(CanaryBatchArgs.BLUE_GREEN.name())) {
             return new Canary(CanaryBatchArgs.blueGreen(given), Optional.empty());
         }
-        if (step.name().equals(RollbackSpec.ROLLBACK.name())) {
+        if (step.name().equals(RollbackArgs.SPEC.name())) {
             return new Back(RollbackArgs.from(given));
         }
         throw new IllegalArgumentException(step.name() + " releases nothing");
@@ -44,7 +44,7 @@ public sealed interface ReleaseRequest {
 
     /** Whether the step brings a new version, and no earlier one. */
     static boolean isNew(StepSpec step) {
-        return List.of(CanaryBatchSpec.CANARY_BATCH.name(), BlueGreenSpec.BLUE_GREEN.name())
+        return List.of(CanaryBatchArgs.SPEC.name(), CanaryBatchArgs.BLUE_GREEN.name())
                 .contains(step.name());
     }
 

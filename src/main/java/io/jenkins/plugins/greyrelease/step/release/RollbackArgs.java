@@ -1,5 +1,8 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.APP;
+import static io.jenkins.plugins.greyrelease.step.CommonParameters.NAMESPACE;
+
 import io.jenkins.plugins.greyrelease.plan.BatchSize;
 import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.release.Batches;
@@ -12,6 +15,9 @@ import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
+import io.jenkins.plugins.greyrelease.step.CommonParameters;
+import io.jenkins.plugins.greyrelease.step.Parameter;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,9 +47,36 @@ public record RollbackArgs(
         Batches batches,
         boolean supersede,
         List<String> without) {
-    private static final Pattern REVISION_OR_IMAGE = Pattern.compile("[1-9]\\d{0,8}|" + NamePatterns.IMAGE.pattern());
+    static final Parameter<List<String>> CLUSTERS =
+            CommonParameters.CLUSTERS.ifAbsent("all that run the app, the last one first");
+    static final Parameter<String> TO = Parameter.text("to", "Version")
+            .ifAbsent("the version before this one")
+            .help("A revision's number, or its image.")
+            .matching(
+                    Pattern.compile("[1-9]\\d{0,8}|" + NamePatterns.IMAGE.pattern()),
+                    "must be a revision's number from 1, or an image that ran before");
+    static final Parameter<String> RELEASE = Parameter.text("release", "Release to undo")
+            .ifAbsent("a failing run of a job that releases the app undoes only its own release")
+            .help("The id of a release, as canaryBatch returns it. Undoes that release in the clusters where it is"
+                    + " still in place, and changes nothing elsewhere.")
+            .matching(Pattern.compile("[a-z0-9]{1,63}"), "must be the id of a release, such as 'k3x9a'");
+    static final Parameter<List<BatchSize>> BATCHES =
+            CanaryBatchArgs.BATCHES.byDefault("100%").help("Sizes in order; all at once if not given.");
 
-    private static final Pattern RELEASE_ID = Pattern.compile("[a-z0-9]{1,63}");
+    public static final StepSpec SPEC = StepSpec.of("rollback", "roll an app back")
+            .help("Returns an app to an earlier version: a release of the old template.")
+            .parameters(
+                    APP,
+                    NAMESPACE,
+                    CLUSTERS,
+                    TO,
+                    RELEASE,
+                    BATCHES,
+                    CanaryBatchArgs.SPREAD,
+                    CanaryBatchArgs.MAX_PARALLEL,
+                    CanaryBatchArgs.SUPERSEDE,
+                    CanaryBatchArgs.WITHOUT)
+            .first(NAMESPACE, CLUSTERS, TO, RELEASE);
 
     public RollbackArgs {
         clusters = List.copyOf(clusters);
@@ -57,31 +90,25 @@ public record RollbackArgs(
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static RollbackArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(RollbackSpec.ROLLBACK, given);
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
         RollbackArgs args = new RollbackArgs(
-                reader.text("app", "", NamePatterns.NAME, NamePatterns.NAME_ALLOWED),
-                reader.text("namespace", "default", NamePatterns.LABEL, NamePatterns.LABEL_ALLOWED),
-                reader.texts("clusters"),
-                Optional.of(reader.text(
-                                "to",
-                                "",
-                                REVISION_OR_IMAGE,
-                                "must be a revision's number from 1, or an image that ran before"))
-                        .filter(to -> !to.isEmpty()),
-                Optional.of(reader.text("release", "", RELEASE_ID, "must be the id of a release, such as 'k3x9a'"))
-                        .filter(id -> given.containsKey("release")),
+                reader.get(APP),
+                reader.get(NAMESPACE),
+                reader.get(CLUSTERS),
+                reader.find(TO),
+                Optional.of(reader.get(RELEASE)).filter(id -> given.containsKey(RELEASE.name())),
                 new Batches(
-                        reader.batches("batches", List.of(new BatchSize.Percent(100))),
-                        reader.choice("spread", Spread.SEQUENCE, List.of(Spread.values())),
-                        reader.integer("maxParallel", 1, 1, 100),
+                        reader.get(BATCHES),
+                        reader.get(CanaryBatchArgs.SPREAD),
+                        reader.get(CanaryBatchArgs.MAX_PARALLEL),
                         false),
-                reader.flag("supersede"),
-                reader.texts("without"));
+                reader.get(CanaryBatchArgs.SUPERSEDE),
+                reader.get(CanaryBatchArgs.WITHOUT));
         if (args.batches.spread() != Spread.SEQUENCE && args.batches.maxParallel() > 1) {
-            reader.misplaced("maxParallel", CanaryBatchArgs.ONLY_IN_SEQUENCE);
+            reader.misplaced(CanaryBatchArgs.MAX_PARALLEL, CanaryBatchArgs.ONLY_IN_SEQUENCE);
         }
-        if (reader.has("to") && reader.has("release")) {
-            reader.misplaced("release", "cannot be combined with 'to'; give one of them");
+        if (reader.has(TO) && reader.has(RELEASE)) {
+            reader.misplaced(RELEASE, "cannot be combined with 'to'; give one of them");
         }
         reader.end();
         return args;
@@ -110,5 +137,10 @@ public record RollbackArgs(
                 TrafficPolicy.DEFAULT,
                 false,
                 ClusterChoice.without(without, names));
+    }
+
+    /** Whether this is {@code rollback}'s {@code release}, the only parameter for which null differs from absent. */
+    public static boolean isRelease(String step, String parameter) {
+        return step.equals(SPEC.name()) && parameter.equals(RELEASE.name());
     }
 }

@@ -47,7 +47,7 @@ public record SavedRelease(String step, Map<String, Object> arguments, Plan plan
 
     /** The release that was asked for. */
     public ReleaseRequest request() {
-        StepSpec spec = List.of(CanaryBatchSpec.CANARY_BATCH, BlueGreenSpec.BLUE_GREEN, RollbackSpec.ROLLBACK).stream()
+        StepSpec spec = List.of(CanaryBatchArgs.SPEC, CanaryBatchArgs.BLUE_GREEN, RollbackArgs.SPEC).stream()
                 .filter(each -> each.name().equals(step))
                 .findFirst()
                 .orElseThrow(() -> new BadArgumentsException("plan", List.of("'" + step + "' releases nothing")));

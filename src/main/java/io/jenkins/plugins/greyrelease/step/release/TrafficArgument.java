@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import io.jenkins.plugins.greyrelease.release.UserIds;
 import io.jenkins.plugins.greyrelease.release.traffic.RequestMatch;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +18,12 @@ import java.util.regex.Pattern;
 
 /** Reads the argument {@code traffic}. */
 final class TrafficArgument {
-    static final String NAME = "traffic";
+    static final Parameter<Object> PARAMETER = Parameter.any("traffic", "Traffic")
+            .ifAbsent("left alone")
+            .help("Sets the weights of the app's HTTPRoutes and GRPCRoutes: 'pods' (the share of the new pods), or a"
+                    + " map: weights (percent for each batch), match (requests that always go to the new version),"
+                    + " users (percent of them for each batch; their ids are decimal, hexadecimal or text), mirror"
+                    + " (percent to copy to it), routes. In a form: weights=5 20 100; match=header X-Canary: yes.");
 
     private static final List<String> KEYS = List.of("weights", "match", "users", "mirror", "routes");
     private static final String ALLOWED =
@@ -38,10 +44,10 @@ final class TrafficArgument {
 
     /** The policy; the default one if the argument was not given or is wrong. */
     static TrafficPolicy read(ArgumentReader reader) {
-        if (!reader.has(NAME)) {
+        if (!reader.has(PARAMETER)) {
             return TrafficPolicy.DEFAULT;
         }
-        Object value = reader.value(NAME);
+        Object value = reader.value(PARAMETER);
         if ("pods".equals(String.valueOf(value).strip())) {
             return TrafficPolicy.of(true, List.of(), List.of());
         }
@@ -55,12 +61,12 @@ final class TrafficArgument {
         for (List<Integer> shares : List.of(policy.weights(), policy.usersShare())) {
             if (!shares.isEmpty() && shares.size() != batches) {
                 reader.misplaced(
-                        NAME, "has " + shares.size() + " shares for " + batches + " batches; give one for each");
+                        PARAMETER, "has " + shares.size() + " shares for " + batches + " batches; give one for each");
             }
         }
         if (policy.isApart() && capacity == Capacity.REPLACE) {
             reader.misplaced(
-                    "capacity",
+                    CanaryBatchArgs.CAPACITY,
                     "does not go with weights or users in traffic: old pods would go although they still get their"
                             + " requests; leave it out");
         }
@@ -216,7 +222,7 @@ final class TrafficArgument {
     }
 
     private void bad(String problem) {
-        reader.bad(NAME, problem);
+        reader.bad(PARAMETER, problem);
         wrong = true;
     }
 }

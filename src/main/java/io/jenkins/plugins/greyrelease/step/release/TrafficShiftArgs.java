@@ -2,10 +2,13 @@ package io.jenkins.plugins.greyrelease.step.release;
 
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.release.TrafficShift;
+import io.jenkins.plugins.greyrelease.step.Argument;
 import io.jenkins.plugins.greyrelease.step.ArgumentReader;
 import io.jenkins.plugins.greyrelease.step.ClusterlessTask;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RunningTask;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,19 @@ import java.util.OptionalInt;
  * @param allowDecrease see {@link TrafficShift}
  */
 public record TrafficShiftArgs(int share, boolean allowDecrease) implements ClusterlessTask {
+    static final Parameter<Integer> WEIGHT = Parameter.text("weight", "Percentage of requests")
+            .required()
+            .help("Percentage of the requests, in steps of 0.1. It holds until the next batch.")
+            .parsedBy(TrafficShiftArgs::share);
+    static final Parameter<Boolean> ALLOW_DECREASE = Parameter.flag(
+                    "allowDecrease", "Allow a lower share in the last batch")
+            .help("Whether a weight below that of the last batch also applies in the last batch. A weight of 0"
+                    + " always applies.");
+
+    public static final StepSpec SPEC = StepSpec.of("trafficShift", "divide requests between two versions")
+            .help("Gives the new version another share of the requests, in the block of a release that sets weights.")
+            .parameters(WEIGHT, ALLOW_DECREASE)
+            .sole(WEIGHT);
 
     /**
      * Reads what a Jenkinsfile gave.
@@ -25,14 +41,18 @@ public record TrafficShiftArgs(int share, boolean allowDecrease) implements Clus
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
      */
     public static TrafficShiftArgs from(Map<String, Object> given) {
-        ArgumentReader reader = new ArgumentReader(TrafficShiftSpec.TRAFFIC_SHIFT, given);
-        OptionalInt share = TrafficArgument.tenths(String.valueOf(reader.value("weight")));
-        if (reader.has("weight") && share.isEmpty()) {
-            reader.bad("weight", "must be a percentage from 0 to 100 with at most one decimal");
-        }
-        boolean allowDecrease = reader.flag("allowDecrease");
+        ArgumentReader reader = new ArgumentReader(SPEC, given);
+        TrafficShiftArgs args = new TrafficShiftArgs(reader.get(WEIGHT), reader.get(ALLOW_DECREASE));
         reader.end();
-        return new TrafficShiftArgs(share.orElse(0), allowDecrease);
+        return args;
+    }
+
+    private static int share(Argument argument) {
+        OptionalInt share = TrafficArgument.tenths(String.valueOf(argument.value()));
+        if (argument.isGiven() && share.isEmpty()) {
+            argument.bad("must be a percentage from 0 to 100 with at most one decimal");
+        }
+        return share.orElse(0);
     }
 
     @Override

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceSpec;
-import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverSpec;
+import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceArgs;
+import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -30,16 +30,15 @@ class FormFieldTest {
 
     @Test
     void aSwitchWhoseDefaultIsNotFalseCanBeLeftOut() {
-        FormField reboots = FormField.of(NodeMaintenanceSpec.NODE_MAINTENANCE, "reboots");
+        FormField reboots = FormField.of(NodeMaintenanceArgs.SPEC, "reboots");
         assertThat(reboots.isBox("")).isFalse();
         assertThat(reboots.choices("", Language.ENGLISH)).hasSize(3).endsWith("true", "false");
-        assertThat(FormField.of(NodeMaintenanceSpec.NODE_MAINTENANCE, "dryRun").isBox(""))
-                .isTrue();
+        assertThat(FormField.of(NodeMaintenanceArgs.SPEC, "dryRun").isBox("")).isTrue();
     }
 
     @Test
     void aStoredValueThatIsNotOfferedGetsATextBox() {
-        FormField dryRun = FormField.of(NodeMaintenanceSpec.NODE_MAINTENANCE, "dryRun");
+        FormField dryRun = FormField.of(NodeMaintenanceArgs.SPEC, "dryRun");
         FormField onFailure = FormField.of(StepCatalog.CANARY_BATCH, "onFailure");
         assertThat(dryRun.isBox("${DRY}")).isFalse();
         assertThat(dryRun.choices("${DRY}", Language.ENGLISH)).isEmpty();
@@ -49,10 +48,8 @@ class FormFieldTest {
 
     @Test
     void clustersAreOfferedWhereClustersAreMeant() {
-        assertThat(FormField.of(ClusterFailoverSpec.CLUSTER_FAILOVER, "to").getPicker())
-                .isEqualTo("clusters");
-        assertThat(FormField.of(ClusterFailoverSpec.CLUSTER_FAILOVER, "from").isPicked())
-                .isTrue();
+        assertThat(FormField.of(ClusterFailoverArgs.SPEC, "to").getPicker()).isEqualTo("clusters");
+        assertThat(FormField.of(ClusterFailoverArgs.SPEC, "from").isPicked()).isTrue();
         assertThat(FormField.of(StepCatalog.HARBOR_SYNC, "to").isPicked()).isFalse();
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import io.jenkins.plugins.greyrelease.step.catalog.StepForms;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +15,7 @@ class StepBuilderTest {
                 .filter(spec -> getClass().getResource(capital(spec.name()) + "Builder.class") != null)
                 .toList();
 
-        assertThat(buildSteps).hasSizeGreaterThan(10).allSatisfy(spec -> assertThat(StepForms.title(spec))
+        assertThat(buildSteps).hasSizeGreaterThan(10).allSatisfy(spec -> assertThat(spec.title())
                 .hasSizeLessThan(32));
     }
 

@@ -2,10 +2,9 @@ package io.jenkins.plugins.greyrelease.jenkins.reader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import io.jenkins.plugins.greyrelease.step.catalog.StepForms;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -31,11 +30,11 @@ class ChineseTest {
     @Test
     void everyStepHasAChineseForm() {
         for (StepSpec spec : StepCatalog.all()) {
-            chinese.say(StepForms.title(spec));
+            chinese.say(spec.title());
             chinese.of(spec.help());
-            for (Parameter parameter : spec.parameters()) {
-                chinese.say(StepForms.label(spec, parameter));
-                chinese.of(StepForms.help(parameter));
+            for (Parameter<?> parameter : spec.parameters()) {
+                chinese.say(parameter.label());
+                chinese.of(parameter.helpWithDefault());
                 if (parameter.otherwise().contains(" ")) {
                     chinese.of(parameter.otherwise());
                 }

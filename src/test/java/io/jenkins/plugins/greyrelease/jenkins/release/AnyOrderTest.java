@@ -11,9 +11,9 @@ import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import io.jenkins.plugins.greyrelease.step.gate.LogGateSpec;
-import io.jenkins.plugins.greyrelease.step.gate.MetricGateSpec;
-import io.jenkins.plugins.greyrelease.step.release.TrafficShiftSpec;
+import io.jenkins.plugins.greyrelease.step.gate.LogGateArgs;
+import io.jenkins.plugins.greyrelease.step.gate.MetricGateArgs;
+import io.jenkins.plugins.greyrelease.step.release.TrafficShiftArgs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -257,9 +257,9 @@ class AnyOrderTest {
 
     private static Stream<Arguments> stepsThatWait() {
         Map<StepSpec, Map<String, Object>> steps = new LinkedHashMap<>();
-        steps.put(TrafficShiftSpec.TRAFFIC_SHIFT, Map.of("weight", 40));
-        steps.put(LogGateSpec.LOG_GATE, Map.of("pattern", "ERROR", "measure", "2m"));
-        steps.put(MetricGateSpec.METRIC_GATE, Map.of("measure", "2m"));
+        steps.put(TrafficShiftArgs.SPEC, Map.of("weight", 40));
+        steps.put(LogGateArgs.SPEC, Map.of("pattern", "ERROR", "measure", "2m"));
+        steps.put(MetricGateArgs.SPEC, Map.of("measure", "2m"));
         return steps.entrySet().stream().flatMap(step -> Stream.of(true, false)
                 .map(orderly -> Arguments.of(Named.of(step.getKey().name(), step.getKey()), step.getValue(), orderly)));
     }
@@ -286,7 +286,7 @@ class AnyOrderTest {
 
             StepOutcome outcome = after.get(0).join();
             assertThat(outcome.status()).as(order + " " + outcome.message()).isEqualTo(Status.SUCCESS);
-            assertThat(run.share()).as(order::toString).isEqualTo(step == TrafficShiftSpec.TRAFFIC_SHIFT ? 0.4 : 0.01);
+            assertThat(run.share()).as(order::toString).isEqualTo(step == TrafficShiftArgs.SPEC ? 0.4 : 0.01);
             assertThat(run.finish().status()).isEqualTo(Status.SUCCESS);
         }
     }

@@ -11,9 +11,9 @@ import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.RunRef;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalNotes;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalNotices;
@@ -87,7 +87,7 @@ class HostileTextTest {
     void everyParameterIsRejectedOrStaysText(String example) throws IOException {
         Map.Entry<StepSpec, Map<String, Object>> valid =
                 ObservedController.parse(StepExamples.at(example, "east", "shop"));
-        for (Parameter parameter : valid.getKey().parameters()) {
+        for (Parameter<?> parameter : valid.getKey().parameters()) {
             for (Object value : values(parameter)) {
                 Map<String, Object> arguments = new LinkedHashMap<>(valid.getValue());
                 arguments.put(parameter.name(), value);
@@ -130,7 +130,7 @@ class HostileTextTest {
         assertThat(comments.get(comments.size() - 1)).contains("see \\[~admin] in C:&#92;temp", "done");
     }
 
-    private static List<Object> values(Parameter parameter) {
+    private static List<Object> values(Parameter<?> parameter) {
         List<Object> values = new ArrayList<>();
         for (String text : VALUES) {
             values.add(parameter.type() == Type.TEXTS ? List.of(text) : text);

@@ -3,8 +3,8 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.jenkins.config.FormField;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
 import io.jenkins.plugins.greyrelease.step.catalog.StepArguments;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
@@ -80,7 +80,7 @@ class FormValuesTest {
     @Test
     void theDefaultThatAFieldShowsCanBeTyped() {
         for (StepSpec spec : StepCatalog.all()) {
-            for (Parameter parameter : spec.parameters()) {
+            for (Parameter<?> parameter : spec.parameters()) {
                 FormValues.arguments(spec, Map.of(parameter.name(), parameter.otherwise())::get)
                         .forEach((name, value) -> assertThat(StepArguments.problems(spec, name, value))
                                 .isEmpty());
@@ -123,7 +123,7 @@ class FormValuesTest {
                 List.of("a"), List.of("a", "b"), List.of("a b"), List.of("a,b", "it's \\"), List.of("a=1", "b=2"));
         List<Object> maps = List.of(Map.of(), Map.of("a b", Map.of("c", List.of(1, 0.0001, "x\ny", false))));
         for (StepSpec spec : StepCatalog.all()) {
-            for (Parameter parameter : spec.parameters()) {
+            for (Parameter<?> parameter : spec.parameters()) {
                 List<Object> values =
                         Map.of(Type.TEXTS, lists, Type.ANY, maps).getOrDefault(parameter.type(), List.of());
                 for (Object value : values) {

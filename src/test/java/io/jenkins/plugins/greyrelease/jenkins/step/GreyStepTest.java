@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hudson.AbortException;
 import io.jenkins.plugins.greyrelease.step.PipelineValues;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceSpec;
-import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardSpec;
+import io.jenkins.plugins.greyrelease.step.disruption.NodeMaintenanceArgs;
+import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardArgs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +32,10 @@ class GreyStepTest {
 
     @Test
     void aStepThatRunsABlockIsRefusedWithoutOneBeforeAnythingHappens() {
-        assertThatThrownBy(() -> GreyStep.needBlock(NodeMaintenanceSpec.NODE_MAINTENANCE, false))
+        assertThatThrownBy(() -> GreyStep.needBlock(NodeMaintenanceArgs.SPEC, false))
                 .isInstanceOf(AbortException.class)
                 .hasMessageContaining("nodeMaintenance needs a block");
-        assertThatCode(() -> GreyStep.needBlock(NodeMaintenanceSpec.NODE_MAINTENANCE, true))
-                .doesNotThrowAnyException();
-        assertThatCode(() -> GreyStep.needBlock(PdbGuardSpec.PDB_GUARD, false)).doesNotThrowAnyException();
+        assertThatCode(() -> GreyStep.needBlock(NodeMaintenanceArgs.SPEC, true)).doesNotThrowAnyException();
+        assertThatCode(() -> GreyStep.needBlock(PdbGuardArgs.SPEC, false)).doesNotThrowAnyException();
     }
 }

@@ -2,8 +2,8 @@ package io.jenkins.plugins.greyrelease.step.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
-import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,9 +12,9 @@ class StepFormsTest {
     @Test
     void everyStepHasATitleAndEachParameterALabelOfItsOwn() {
         for (StepSpec spec : StepCatalog.all()) {
-            assertThat(StepForms.title(spec)).as(spec.name()).isNotBlank();
+            assertThat(spec.title()).as(spec.name()).isNotBlank();
             List<String> labels = spec.parameters().stream()
-                    .map(parameter -> StepForms.label(spec, parameter))
+                    .map(parameter -> parameter.label())
                     .toList();
             assertThat(labels).as(spec.name()).doesNotContainNull().doesNotHaveDuplicates();
         }
@@ -23,7 +23,7 @@ class StepFormsTest {
     @Test
     void aFormBeginsWithWhatMostPeopleSet() {
         List<String> first = StepCatalog.CANARY_BATCH.parameters().stream()
-                .filter(parameter -> StepForms.isFirst(StepCatalog.CANARY_BATCH, parameter))
+                .filter(parameter -> StepCatalog.CANARY_BATCH.isFirst(parameter))
                 .map(Parameter::name)
                 .toList();
 

@@ -14,7 +14,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Capacity;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.OnFailure;
 import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
-import io.jenkins.plugins.greyrelease.step.StepSpec.Parameter;
+import io.jenkins.plugins.greyrelease.step.Parameter;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Arrays;
@@ -116,7 +116,7 @@ class CanaryBatchArgsTest {
 
     @Test
     void theDefaultsThatTheHelpNamesHold() {
-        List<Parameter> named = CanaryBatchSpec.CANARY_BATCH.parameters().stream()
+        List<Parameter<?>> named = CanaryBatchArgs.SPEC.parameters().stream()
                 .filter(each -> !each.choices().isEmpty() || each.otherwise().matches("\\d+m?|false"))
                 .toList();
         assertThat(named).hasSizeGreaterThan(9).allSatisfy(each -> assertThat(
@@ -148,7 +148,7 @@ class CanaryBatchArgsTest {
         assertThat(problems(args))
                 .containsExactlyInAnyOrder(
                         "no parameter 'batch'; did you mean 'batches'? (known: "
-                                + String.join(", ", CanaryBatchSpec.CANARY_BATCH.names()) + ")",
+                                + String.join(", ", CanaryBatchArgs.SPEC.names()) + ")",
                         "app: 'Cart': must be a Kubernetes name: lower-case letters, digits, '-' and '.', at most 253"
                                 + " characters",
                         "image: 'cart image': must be an image, such as registry.example/shop/cart:1.4.0 or one with"

@@ -1,0 +1,207 @@
+package io.jenkins.plugins.greyrelease.step;
+
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.jenkins.plugins.greyrelease.kube.SelectorText;
+import io.jenkins.plugins.greyrelease.plan.BatchSize;
+import io.jenkins.plugins.greyrelease.plan.Problems;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
+import io.jenkins.plugins.greyrelease.runtime.ProcessNames;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The plain value that a call gave for one parameter, and the parsers of {@link Parameter}'s types. A parser reports
+ * an invalid value instead of throwing, so that one error can list all problems.
+ */
+public final class Argument {
+    private static final Pattern AMOUNT = Pattern.compile("\\d{1,6}|\\d{1,3}%");
+    private static final int MOST_BATCHES = 100;
+
+    private final String name;
+    private final Object value;
+    private final Problems problems;
+    private final Problems last;
+
+    Argument(String name, Object value, Problems problems, Problems last) {
+        this.name = name;
+        this.value = value;
+        this.problems = problems;
+        this.last = last;
+    }
+
+    Argument withValue(Object other) {
+        return new Argument(name, other, problems, last);
+    }
+
+    /** Null if the argument was not given. */
+    public Object value() {
+        return value;
+    }
+
+    /** Whether the argument was given, valid or not. Blank text counts as not given. */
+    public boolean isGiven() {
+        return value != null
+                && !(value instanceof CharSequence text && text.toString().isBlank());
+    }
+
+    /** Reports a problem with the value. */
+    public void bad(String allowed) {
+        problems.bad(name, value, allowed);
+    }
+
+    void badLast(String allowed) {
+        last.bad(name, value, allowed);
+    }
+
+    private <V> Optional<V> rejected(String allowed) {
+        bad(allowed);
+        return Optional.empty();
+    }
+
+    private Optional<String> stripped() {
+        return isGiven() ? Optional.of(value.toString().strip()) : Optional.empty();
+    }
+
+    /** Text; a number counts as its digits. */
+    public Optional<String> text() {
+        return !isGiven() || isTextOrWhole() ? stripped() : rejected("must be text");
+    }
+
+    /** A list of texts; one text alone is a list of one. */
+    public List<String> texts() {
+        if (!(value instanceof Collection<?> many)) {
+            return text().stream().toList();
+        }
+        List<String> texts = new ArrayList<>();
+        for (Object each : many) {
+            if (each instanceof CharSequence text && !text.toString().isBlank()) {
+                texts.add(text.toString().strip());
+            } else {
+                bad("must be a list of texts, " + (each instanceof CharSequence ? "'" + each + "'" : each)
+                        + " is none");
+            }
+        }
+        if (many.isEmpty()) {
+            bad("is empty; name at least one, or leave it out");
+        }
+        return texts;
+    }
+
+    Optional<Integer> integer(int least, int most) {
+        Optional<Integer> number = stripped()
+                .filter(digits -> isTextOrWhole() && digits.matches("-?\\d{1,9}"))
+                .map(Integer::valueOf)
+                .filter(each -> each >= least && each <= most);
+        return number.isPresent() || !isGiven()
+                ? number
+                : rejected("must be a whole number from " + least + " to " + most);
+    }
+
+    Optional<Double> decimal(double least, double most) {
+        Optional<Double> number = stripped()
+                .filter(text -> text.matches("\\d{1,9}(\\.\\d{1,9})?"))
+                .map(Double::valueOf)
+                .filter(each -> each >= least && each <= most);
+        return number.isPresent() || !isGiven() ? number : rejected("must be a number from " + least + " to " + most);
+    }
+
+    Optional<LabelSelector> selector() {
+        try {
+            return text().map(SelectorText::parse);
+        } catch (IllegalArgumentException e) {
+            return rejected("must be a label selector such as 'app=web,tier!=db': " + e.getMessage());
+        }
+    }
+
+    Optional<Boolean> flag() {
+        return stripped()
+                .map(text -> text.toLowerCase(Locale.ROOT))
+                .flatMap(text -> text.matches("true|false")
+                        ? Optional.of(text.equals("true"))
+                        : rejected("must be true or false"));
+    }
+
+    Optional<Duration> duration() {
+        try {
+            return stripped().map(Durations::parse);
+        } catch (IllegalArgumentException e) {
+            return rejected("must be " + Durations.ALLOWED);
+        }
+    }
+
+    Optional<String> amount() {
+        return stripped()
+                .flatMap(text -> AMOUNT.matcher(text).matches()
+                        ? Optional.of(text)
+                        : rejected("must be a number of pods from 0, or a percentage such as '25%'"));
+    }
+
+    /** One of an enum's words, letter case aside. */
+    public <E extends Enum<E>> Optional<E> choice(List<E> allowed) {
+        List<String> words = words(allowed);
+        return text().flatMap(text -> allowed.stream()
+                .filter(each -> each.name().equalsIgnoreCase(text))
+                .findFirst()
+                .or(() -> rejected("must be '" + String.join("' or '", words) + "'" + ProcessNames.hint(text, words))));
+    }
+
+    /** Some of an enum's words, letter case aside; one alone is a list of one. */
+    public <E extends Enum<E>> List<E> choices(List<E> allowed) {
+        List<String> words = words(allowed);
+        List<E> chosen = new ArrayList<>();
+        for (String text : texts()) {
+            int index = words.indexOf(text.toLowerCase(Locale.ROOT));
+            if (index < 0) {
+                bad("'" + text + "' is none of " + String.join(", ", words) + ProcessNames.hint(text, words));
+            } else {
+                chosen.add(allowed.get(index));
+            }
+        }
+        return chosen;
+    }
+
+    static List<String> words(List<? extends Enum<?>> constants) {
+        return constants.stream()
+                .map(each -> each.name().toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    /** Batch sizes: a list, or text with commas. */
+    Optional<List<BatchSize>> batches() {
+        if (!isGiven()) {
+            return Optional.empty();
+        }
+        Collection<?> many = value instanceof Collection<?> list
+                ? list
+                : Arrays.asList(value.toString().split(",", -1));
+        List<BatchSize> sizes = new ArrayList<>();
+        for (Object each : many) {
+            try {
+                sizes.add(BatchSize.parse(each));
+            } catch (IllegalArgumentException e) {
+                bad(e.getMessage());
+            }
+        }
+        if (many.isEmpty() || many.size() > MOST_BATCHES) {
+            bad("must be a list of 1 to " + MOST_BATCHES + " sizes, such as [1, '25%', 'rest']");
+        }
+        if (sizes.indexOf(new BatchSize.Rest()) >= 0 && sizes.indexOf(new BatchSize.Rest()) < sizes.size() - 1) {
+            bad("'rest' must be the last batch: nothing is left after it");
+        }
+        return Optional.of(sizes);
+    }
+
+    private boolean isTextOrWhole() {
+        return value instanceof CharSequence
+                || value instanceof Integer
+                || value instanceof Long
+                || value instanceof BigInteger;
+    }
+}

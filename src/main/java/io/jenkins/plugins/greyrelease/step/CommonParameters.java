@@ -1,0 +1,30 @@
+package io.jenkins.plugins.greyrelease.step;
+
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
+import java.util.List;
+
+/** The parameters that steps of several packages have. */
+public final class CommonParameters {
+    public static final Parameter<String> APP = Parameter.text("app", "Application")
+            .required()
+            .help("Name of the Deployment.")
+            .matching(NamePatterns.NAME, NamePatterns.NAME_ALLOWED);
+    public static final Parameter<String> NAMESPACE = Parameter.text("namespace", "Namespace")
+            .byDefault("default")
+            .help("Where the Deployment lives, in every cluster.")
+            .matching(NamePatterns.LABEL, NamePatterns.LABEL_ALLOWED);
+    public static final Parameter<List<String>> CLUSTERS = Parameter.texts("clusters", "Clusters")
+            .ifAbsent("all that run the app")
+            .help("Names or 'label:value', in order.");
+    public static final Parameter<Boolean> FAIL_ON_UNSTABLE = Parameter.flag(
+                    "failOnUnstable", "Fail the check if it marks the build as unstable")
+            .help("Whether the check fails if a step in the block, such as junit or catchError, marks the build as"
+                    + " UNSTABLE or FAILURE. Otherwise the release continues with a warning.");
+    public static final Parameter<LabelSelector> POD_SELECTOR = Parameter.selector(
+                    "podSelector", "Only pods with these labels")
+            .ifAbsent("all pods of the app")
+            .help("Only pods with these labels.");
+
+    private CommonParameters() {}
+}

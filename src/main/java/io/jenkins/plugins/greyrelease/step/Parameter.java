@@ -1,0 +1,191 @@
+package io.jenkins.plugins.greyrelease.step;
+
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.plan.BatchSize;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
+import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The declaration of a step's parameter. Forms, help files, options of {@code grey run} and {@link ArgumentReader} all
+ * use it. Each method that refines a declaration returns a copy, so that steps can share and adapt it.
+ *
+ * @param name as written in a Jenkinsfile
+ * @param label of the field in forms
+ * @param help what the parameter means, without its default
+ * @param choices the words that a form offers, the default first; empty for a text box
+ * @param absent what applies if no argument is given
+ * @param parser reports problems to the argument; returns empty if there is no usable value
+ * @param <V> the parsed value
+ */
+public record Parameter<V>(
+        String name,
+        String label,
+        String help,
+        Type type,
+        List<String> choices,
+        Absent<V> absent,
+        Function<Argument, Optional<V>> parser) {
+
+    /**
+     * What applies if no argument is given.
+     *
+     * @param description the default as help and forms show it; may be empty
+     * @param value the default, which is parsed like an argument
+     * @param blank the result if there is neither a usable argument nor a default
+     */
+    record Absent<V>(boolean required, String description, Optional<Object> value, Optional<V> blank) {}
+
+    private static <V> Parameter<V> of(
+            String name, String label, Type type, V blank, Function<Argument, Optional<V>> parser) {
+        Absent<V> absent = new Absent<>(false, "", Optional.empty(), Optional.of(blank));
+        return new Parameter<>(name, label, "", type, List.of(), absent, parser);
+    }
+
+    /** Text; a number counts as its digits. */
+    public static Parameter<String> text(String name, String label) {
+        return of(name, label, Type.TEXT, "", Argument::text);
+    }
+
+    /** A list of texts; a single text is a list of one. */
+    public static Parameter<List<String>> texts(String name, String label) {
+        return of(name, label, Type.TEXTS, List.of(), argument -> Optional.of(argument.texts()));
+    }
+
+    public static Parameter<Integer> integer(String name, String label, int least, int most) {
+        return of(name, label, Type.INTEGER, least, argument -> argument.integer(least, most));
+    }
+
+    public static Parameter<Double> decimal(String name, String label, double least, double most) {
+        return of(name, label, Type.TEXT, least, argument -> argument.decimal(least, most));
+    }
+
+    /** True or false; false by default. */
+    public static Parameter<Boolean> flag(String name, String label) {
+        return of(name, label, Type.BOOLEAN, false, Argument::flag).byDefault(false);
+    }
+
+    public static Parameter<Duration> duration(String name, String label) {
+        return of(name, label, Type.DURATION, Duration.ZERO, Argument::duration);
+    }
+
+    /** A number of pods or a percentage, as Kubernetes accepts it. */
+    public static Parameter<String> amount(String name, String label) {
+        return of(name, label, Type.AMOUNT, "", Argument::amount);
+    }
+
+    public static Parameter<List<BatchSize>> batches(String name, String label) {
+        return of(name, label, Type.BATCHES, List.of(), Argument::batches);
+    }
+
+    /** A label selector; without an argument it selects everything. */
+    public static Parameter<LabelSelector> selector(String name, String label) {
+        return of(name, label, Type.TEXT, Selector.EVERYTHING, Argument::selector);
+    }
+
+    /** Any plain value, such as a map. */
+    public static Parameter<Object> any(String name, String label) {
+        return of(name, label, Type.ANY, "", argument -> Optional.ofNullable(argument.value()));
+    }
+
+    /** One of these constants, in any letter case. The first is the default. */
+    public static <E extends Enum<E>> Parameter<E> choice(String name, String label, List<E> allowed) {
+        List<String> words = Argument.words(allowed);
+        Absent<E> absent = new Absent<>(false, words.get(0), Optional.of(words.get(0)), Optional.empty());
+        return new Parameter<>(name, label, "", Type.TEXT, words, absent, argument -> argument.choice(allowed));
+    }
+
+    /** One of the constants of an enum. The first is the default. */
+    public static <E extends Enum<E>> Parameter<E> choice(String name, String label, Class<E> words) {
+        return choice(name, label, List.of(words.getEnumConstants()));
+    }
+
+    public Parameter<V> help(String text) {
+        return new Parameter<>(name, label, text, type, choices, absent, parser);
+    }
+
+    public Parameter<V> required() {
+        return with(new Absent<>(true, "", Optional.empty(), absent.blank()), parser);
+    }
+
+    /** Sets the default, as a Jenkinsfile would give it. */
+    public Parameter<V> byDefault(Object value) {
+        String shown = String.valueOf(value);
+        if (value instanceof Duration duration) {
+            shown = duration.isZero() ? "0" : Durations.shown(duration);
+        } else if (value instanceof List<?> list) {
+            shown = list.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        }
+        return with(new Absent<>(false, shown, Optional.of(value), absent.blank()), parser);
+    }
+
+    /** Describes a default that is not a value of the parameter, such as "all that run the app". */
+    public Parameter<V> ifAbsent(String description) {
+        return with(new Absent<>(false, description, Optional.empty(), absent.blank()), parser);
+    }
+
+    /** Replaces the parser. The new one also runs if there is neither an argument nor a default. */
+    public <W> Parameter<W> parsedBy(Function<Argument, W> other) {
+        return with(
+                new Absent<>(absent.required(), absent.description(), absent.value(), Optional.empty()),
+                other.andThen(Optional::of));
+    }
+
+    /** Rejects text that does not match. */
+    public Parameter<V> matching(Pattern form, String problem) {
+        return check(value -> form.matcher(value.toString()).matches(), problem);
+    }
+
+    /** Rejects a value that is not valid. The problem is reported when the argument is read. */
+    public Parameter<V> check(Predicate<V> valid, String problem) {
+        return checked(valid, argument -> argument.bad(problem));
+    }
+
+    /** Like {@link #check}, but the error lists the problem after those of types and combinations. */
+    public Parameter<V> checkLast(Predicate<V> valid, String problem) {
+        return checked(valid, argument -> argument.badLast(problem));
+    }
+
+    private Parameter<V> checked(Predicate<V> valid, Consumer<Argument> reject) {
+        return with(absent, argument -> {
+            Optional<V> value = parser.apply(argument);
+            value.filter(valid.negate()).ifPresent(invalid -> reject.accept(argument));
+            return value;
+        });
+    }
+
+    private <W> Parameter<W> with(Absent<W> otherAbsent, Function<Argument, Optional<W>> otherParser) {
+        return new Parameter<>(name, label, help, type, choices, otherAbsent, otherParser);
+    }
+
+    public boolean isRequired() {
+        return absent.required();
+    }
+
+    /** The default as help and forms show it; empty if there is nothing to show. */
+    public String otherwise() {
+        return absent.description();
+    }
+
+    /** The help of the field in forms. */
+    public String helpWithDefault() {
+        if (isRequired()) {
+            return help + " Needed, here or as a default of the job.";
+        }
+        return otherwise().isEmpty() ? help : help + " If it is not given: " + otherwise() + ".";
+    }
+
+    /** The parsed argument, or the default if the argument is absent or unusable. */
+    Optional<V> read(Argument argument) {
+        Optional<V> given = argument.isGiven() || absent.value().isEmpty() ? parser.apply(argument) : Optional.empty();
+        return given.or(() -> absent.value().map(argument::withValue).flatMap(parser));
+    }
+}
