@@ -109,7 +109,6 @@ public record BuildImageArgs(AppImageBuild.Request request, Optional<String> reg
      */
     public static BuildImageArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
-
         AppImageBuild.Request request = new AppImageBuild.Request(
                 reader.get(APP),
                 reader.get(TAG),
