@@ -67,6 +67,15 @@ public record ImageRef(String registry, String repository, Optional<String> tag,
         return new ImageRef(first, official ? "library/" + repository : repository, tag, digest);
     }
 
+    /** As {@link #of}, but empty if the reference is not valid. */
+    public static Optional<ImageRef> parse(String text) {
+        try {
+            return Optional.of(of(text));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
     private static boolean isHost(String first) {
         return first.indexOf('.') >= 0
                 || first.indexOf(':') >= 0

@@ -16,18 +16,9 @@ import java.util.stream.Stream;
 public final class PodImages {
     private PodImages() {}
 
-    /** The parts of an image name; empty if the name is not valid. The API server reports that. */
-    public static Optional<ImageRef> read(String image) {
-        try {
-            return Optional.of(ImageRef.of(image));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
-    }
-
     /** An image's repository, in whatever registry. */
     public static String path(String image) {
-        return read(image).map(ImageRef::repository).orElse(image);
+        return ImageRef.parse(image).map(ImageRef::repository).orElse(image);
     }
 
     /** Whether both run the same images: a digest is the same image in every registry. */

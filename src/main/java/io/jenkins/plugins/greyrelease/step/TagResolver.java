@@ -41,7 +41,7 @@ public final class TagResolver {
             return CompletableFuture.completedFuture(asked);
         }
         asked.change().images().stream()
-                .filter(image -> ref(image)
+                .filter(image -> ImageRef.parse(image)
                         .filter(ref -> ref.digest().isEmpty() && member(ref).isEmpty())
                         .isPresent())
                 .forEach(image -> host.log(image + " is released as it is written: its registry is not configured, so"
@@ -82,7 +82,7 @@ public final class TagResolver {
 
     private static Optional<Digest> digest(ImageRef tag, ReleaseSpec pinned) {
         return pinned.change().images().stream()
-                .flatMap(image -> ref(image).stream())
+                .flatMap(image -> ImageRef.parse(image).stream())
                 .filter(ref ->
                         ref.digest().filter(exact -> ref.equals(tag.at(exact))).isPresent())
                 .flatMap(ref -> ref.digest().stream())
@@ -96,16 +96,8 @@ public final class TagResolver {
 
     /** The image, if it is a tag of a configured registry. */
     private Optional<ImageRef> tag(String image) {
-        return ref(image).filter(ref -> ref.digest().isEmpty() && member(ref).isPresent());
-    }
-
-    /** Empty if the reference is not valid. The API server reports that. */
-    private static Optional<ImageRef> ref(String image) {
-        try {
-            return Optional.of(ImageRef.of(image));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+        return ImageRef.parse(image)
+                .filter(ref -> ref.digest().isEmpty() && member(ref).isPresent());
     }
 
     private Optional<Registries.Member> member(ImageRef image) {

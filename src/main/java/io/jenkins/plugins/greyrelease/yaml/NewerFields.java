@@ -6,7 +6,7 @@ import java.util.Set;
  * Fields of the API of Kubernetes 1.36 that the model classes do not have. {@code testbed/scalars} finds them: it makes
  * objects with every field, and {@code KubernetesReadingTest} says which of them are refused here.
  */
-final class NewerFields {
+public final class NewerFields {
     private static final Set<String> ALL = Set.of(
             "Container.restartPolicyRules",
             "EnvVarSource.fileKeyRef",
@@ -24,7 +24,7 @@ final class NewerFields {
 
     private NewerFields() {}
 
-    static boolean has(Class<?> type, String field) {
+    public static boolean has(Class<?> type, String field) {
         return ALL.contains(type.getSimpleName() + "." + field);
     }
 }

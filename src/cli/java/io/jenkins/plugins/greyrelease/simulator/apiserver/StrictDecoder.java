@@ -11,11 +11,11 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.manifest.ModelFields;
 import io.jenkins.plugins.greyrelease.simulator.validation.CustomResources;
+import io.jenkins.plugins.greyrelease.yaml.NewerFields;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -23,22 +23,6 @@ import java.util.regex.Pattern;
  * does not have are noted and left out.
  */
 public final class StrictDecoder {
-
-    /** Fields of Kubernetes 1.36 that the models do not have yet; they are kept as they came. */
-    private static final Set<String> NEWER = Set.of(
-            "Container.restartPolicyRules",
-            "EnvVarSource.fileKeyRef",
-            "EphemeralContainer.restartPolicyRules",
-            "NodeStatus.declaredFeatures",
-            "PodSpec.hostnameOverride",
-            "PodSpec.schedulingGroup",
-            "PodStatus.allocatedResources",
-            "PodStatus.extendedResourceClaimStatus",
-            "PodStatus.nodeAllocatableResourceClaimStatuses",
-            "PodStatus.resources",
-            "ResourceHealth.message",
-            "VolumeMountStatus.volumeStatus",
-            "VolumeProjection.podCertificate");
 
     private static final Pattern QUANTITY = Pattern.compile("[+-]?[0-9.]+([eE][-+]?[0-9]+|[numkMGTPE]|[KMGTPE]i)?");
     private static final String NO_QUANTITY =
@@ -161,7 +145,7 @@ public final class StrictDecoder {
             JavaType type = known.get(field.getKey());
             if (type != null) {
                 check(type, field.getValue(), place.at(field.getKey()), model);
-            } else if (!NEWER.contains(model.getSimpleName() + "." + field.getKey())) {
+            } else if (!NewerFields.has(model, field.getKey())) {
                 strangers = strangers.isEmpty() ? new ArrayList<>() : strangers;
                 strangers.add(field.getKey());
             }

@@ -7,5 +7,7 @@ public interface Controller {
     WorkQueue queue();
 
     /** Loses what it has in memory, as its process dies. */
-    void forget();
+    default void forget() {
+        queue().clear();
+    }
 }

@@ -32,11 +32,6 @@ public final class JobController implements Controller {
         return queue;
     }
 
-    @Override
-    public void forget() {
-        queue.clear();
-    }
-
     private void podChanged(Pod before, Pod after) {
         Pod pod = after == null ? before : after;
         OwnerReference owner = OwnerReferences.controllerOf(pod);

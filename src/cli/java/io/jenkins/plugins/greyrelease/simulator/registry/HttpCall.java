@@ -1,5 +1,9 @@
 package io.jenkins.plugins.greyrelease.simulator.registry;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jenkins.plugins.greyrelease.runtime.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +34,15 @@ public record HttpCall(String client, String method, URI uri, Map<String, String
     /** A header's first value. */
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
+    }
+
+    /** The body, parsed. */
+    public JsonNode json() {
+        try {
+            return Json.readTree(body);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The path, decoded as a whole. */

@@ -4,11 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -108,29 +105,21 @@ public final class StandInGitLab {
     private static HttpReply answer(StandInProject project, List<String> path, HttpCall call) {
         return switch (path.get(0)) {
             case "repository" -> project.commit(path.subList(2, path.size()));
-            case "statuses" -> project.status(path.get(1), read(call));
+            case "statuses" -> project.status(path.get(1), call.json());
             case "deployments" ->
                 path.size() == 1
-                        ? project.deploy(read(call))
-                        : project.redeploy(Integer.parseInt(path.get(1)), read(call));
+                        ? project.deploy(call.json())
+                        : project.redeploy(Integer.parseInt(path.get(1)), call.json());
             case "merge_requests" ->
                 call.method().equals("GET")
                         ? project.notes(path.get(1), call.query())
-                        : project.note(path.get(1), path.size() == 4 ? path.get(3) : "", read(call));
+                        : project.note(path.get(1), path.size() == 4 ? path.get(3) : "", call.json());
             default -> refusal(404, "404 Not Found");
         };
     }
 
     static HttpReply refusal(int status, String message) {
         return HttpReply.json(status, JsonNodeFactory.instance.objectNode().put("message", message));
-    }
-
-    private static JsonNode read(HttpCall call) {
-        try {
-            return Json.readTree(call.body());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** A project of a {@link StandInGitLab}, whose lock guards what it is asked over HTTP. */

@@ -4,12 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -231,7 +228,7 @@ public final class StandInJira {
                     : refusal(410, "The requested API has been removed");
         }
         if (parts.length == 1) {
-            return create(read(call));
+            return create(call.json());
         }
         return issue(parts[1])
                 .map(issue -> issue(call, issue, parts))
@@ -261,7 +258,7 @@ public final class StandInJira {
         }
         writes++;
         if (what.equals("transitions")) {
-            JsonNode sent = read(call);
+            JsonNode sent = call.json();
             String id = sent.path("transition").path("id").asText();
             return issue.needsResolution(id, resolved)
                             && sent.at("/fields/resolution/id").isMissingNode()
@@ -271,7 +268,7 @@ public final class StandInJira {
         if (!"false".equals(call.query().get("notifyUsers"))) {
             mails++;
         }
-        return issue.comment(parts.length == 4 ? Optional.of(parts[3]) : Optional.empty(), read(call), now());
+        return issue.comment(parts.length == 4 ? Optional.of(parts[3]) : Optional.empty(), call.json(), now());
     }
 
     private HttpReply create(JsonNode sent) {
@@ -345,13 +342,5 @@ public final class StandInJira {
 
     static ObjectNode object() {
         return JsonNodeFactory.instance.objectNode();
-    }
-
-    private static JsonNode read(HttpCall call) {
-        try {
-            return Json.readTree(call.body());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -2,12 +2,9 @@ package io.jenkins.plugins.greyrelease.simulator.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.notify.Signature;
-import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,7 +64,7 @@ public final class StandInReceiver {
             refused++;
             return HttpReply.of(403);
         }
-        JsonNode body = read(call);
+        JsonNode body = call.json();
         String id = call.path() + " " + body.path("id").asText();
         if (!ids.contains(id)) {
             ids.add(id);
@@ -75,13 +72,5 @@ public final class StandInReceiver {
                     + body.path("event").asText() + ": " + body.path("text").asText());
         }
         return HttpReply.of(204);
-    }
-
-    private static JsonNode read(HttpCall call) {
-        try {
-            return Json.readTree(call.body());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

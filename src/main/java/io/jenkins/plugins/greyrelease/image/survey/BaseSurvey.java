@@ -67,7 +67,7 @@ public final class BaseSurvey {
             each.problem().ifPresent(why -> clusters.put(each.cluster(), why));
         }
         Map<String, Optional<ImageRef>> refs = new TreeMap<>();
-        uses.forEach(use -> refs.computeIfAbsent(use.image(), BaseSurvey::ref));
+        uses.forEach(use -> refs.computeIfAbsent(use.image(), ImageRef::parse));
         List<ImageRef> known = refs.values().stream()
                 .flatMap(Optional::stream)
                 .filter(ref -> member(ref).isPresent())
@@ -99,7 +99,7 @@ public final class BaseSurvey {
                 .forEach(each -> anywhere.put(each.image(), each));
         List<ImageRef> bases = anywhere.values().stream()
                 .filter(built -> built.base().isPresent())
-                .flatMap(built -> built.name().flatMap(BaseSurvey::ref).stream())
+                .flatMap(built -> built.name().flatMap(ImageRef::parse).stream())
                 .filter(ref -> member(ref).isPresent())
                 .map(BaseSurvey::place)
                 .distinct()
@@ -181,7 +181,7 @@ public final class BaseSurvey {
     }
 
     private BaseStatus stand(Digest base, String name) {
-        Optional<ImageRef> ref = ref(name);
+        Optional<ImageRef> ref = ImageRef.parse(name);
         if (ref.isEmpty() || member(ref.get()).isEmpty()) {
             return new BaseStatus(State.OTHER_BASE, name, base.shown(), "", OptionalInt.empty(), "");
         }
@@ -248,14 +248,5 @@ public final class BaseSurvey {
                 base.repository(),
                 ours ? Optional.empty() : Optional.of(base.tag().orElse("latest")),
                 Optional.empty());
-    }
-
-    private static Optional<ImageRef> ref(String image) {
-        try {
-            return Optional.of(ImageRef.of(image));
-        } catch (IllegalArgumentException e) {
-            // said of the container that names it
-            return Optional.empty();
-        }
     }
 }

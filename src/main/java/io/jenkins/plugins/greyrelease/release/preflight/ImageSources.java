@@ -126,7 +126,7 @@ public final class ImageSources {
 
     /** The image, if its registry is configured. */
     private Optional<ImageRef> configured(String image) {
-        return PodImages.read(image)
+        return ImageRef.parse(image)
                 .filter(ref -> registries.byHost(ref.registry()).isPresent());
     }
 

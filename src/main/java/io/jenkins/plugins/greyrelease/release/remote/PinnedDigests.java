@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.release.remote;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
@@ -59,10 +60,10 @@ public final class PinnedDigests {
 
     /** The candidate with the same path and tag and with a digest; a cluster may pull it from another registry. */
     private static String pinned(String image, List<String> candidates) {
-        return PodImages.read(image)
+        return ImageRef.parse(image)
                 .filter(tag -> tag.digest().isEmpty())
                 .flatMap(tag -> candidates.stream()
-                        .flatMap(candidate -> PodImages.read(candidate).stream())
+                        .flatMap(candidate -> ImageRef.parse(candidate).stream())
                         .filter(other -> other.repository().equals(tag.repository())
                                 && other.tag().equals(tag.tag()))
                         .flatMap(other -> other.digest().stream())

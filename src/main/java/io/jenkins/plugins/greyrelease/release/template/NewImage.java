@@ -108,8 +108,8 @@ public final class NewImage {
 
     /** Whether two references mean one image: a tag with and without its digest does, since people write both. */
     private static boolean sameImage(String one, String other) {
-        Optional<ImageRef> first = PodImages.read(one);
-        Optional<ImageRef> second = PodImages.read(other);
+        Optional<ImageRef> first = ImageRef.parse(one);
+        Optional<ImageRef> second = ImageRef.parse(other);
         if (first.isEmpty() || second.isEmpty()) {
             return one.equals(other);
         }

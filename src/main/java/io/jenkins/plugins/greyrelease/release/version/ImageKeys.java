@@ -23,7 +23,7 @@ public final class ImageKeys {
     /** @param images all that are to be compared */
     public ImageKeys(Collection<String> images) {
         for (String image : images) {
-            PodImages.read(image).filter(ref -> ref.tag().isPresent()).ifPresent(ref -> ref.digest()
+            ImageRef.parse(image).filter(ref -> ref.tag().isPresent()).ifPresent(ref -> ref.digest()
                     .ifPresent(digest -> digests.computeIfAbsent(name(ref), tag -> new TreeSet<>())
                             .add(digest.toString())));
         }
@@ -31,7 +31,7 @@ public final class ImageKeys {
 
     /** A key that is equal for the same image. */
     String of(String image) {
-        return PodImages.read(image)
+        return ImageRef.parse(image)
                 .map(ref -> ref.digest().map(Digest::toString).orElseGet(() -> byTag(name(ref))))
                 .orElse(image);
     }

@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
-import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import java.util.List;
@@ -24,7 +24,7 @@ final class UnchangedTags {
         }
         return spec.change().images().stream()
                 .distinct()
-                .flatMap(image -> PodImages.read(image).stream()
+                .flatMap(image -> ImageRef.parse(image).stream()
                         .filter(ref -> ref.digest().isEmpty())
                         .map(ref -> warning(image, ref.tag().orElse(""))))
                 .toList();

@@ -45,11 +45,6 @@ public final class DeploymentController implements Controller {
         return queue;
     }
 
-    @Override
-    public void forget() {
-        queue.clear();
-    }
-
     private void sync(String key) {
         context.deployments().get(key).ifPresent(cached -> new DeploymentSync(context, templates, queue, cached).run());
     }

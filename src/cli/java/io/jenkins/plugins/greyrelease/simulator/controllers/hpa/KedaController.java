@@ -51,11 +51,6 @@ public final class KedaController implements Controller {
         return queue;
     }
 
-    @Override
-    public void forget() {
-        queue.clear();
-    }
-
     private static Optional<String> ownerOf(HorizontalPodAutoscaler hpa) {
         return Optional.ofNullable(OwnerReferences.controllerOf(hpa))
                 .filter(owner -> Kind.SCALED_OBJECT.kind().equals(owner.getKind()))

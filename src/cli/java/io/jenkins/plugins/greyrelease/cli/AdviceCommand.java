@@ -1,0 +1,53 @@
+package io.jenkins.plugins.greyrelease.cli;
+
+import io.jenkins.plugins.greyrelease.cli.live.CommandTask;
+import io.jenkins.plugins.greyrelease.cli.option.CheckOptions;
+import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
+import io.jenkins.plugins.greyrelease.cli.option.TaskOptions;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
+import io.jenkins.plugins.greyrelease.step.StepTask;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** A command that gives advice, and with {@code --apply} releases the advised change. */
+abstract class AdviceCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private FleetOptions clusters;
+
+    @Mixin
+    private CheckOptions check;
+
+    @Option(
+            names = "--begin",
+            description = "With --apply: begins without the question that 'confirm: true' in the fleet.yaml asks for.")
+    private boolean begin;
+
+    final TaskOptions options;
+
+    AdviceCommand(StepSpec step) {
+        options = new TaskOptions(step, Set.of("clusters"));
+    }
+
+    /** Called by the parser with this command. */
+    @Spec
+    void setOptions(CommandSpec own) {
+        options.addTo(own);
+    }
+
+    /** @param release the arguments of {@code canaryBatch}; present with {@code --apply} */
+    int run(StepTask advice, Optional<Map<String, Object>> release) throws IOException {
+        return release.isPresent()
+                ? new TerminalRelease(spec, clusters, check, begin).run(release.get())
+                : CommandTask.code(CommandTask.run(spec, clusters, advice));
+    }
+}
