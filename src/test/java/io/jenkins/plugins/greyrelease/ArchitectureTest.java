@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import java.security.SecureRandom;
@@ -59,13 +60,48 @@ class ArchitectureTest {
     }
 
     @Test
+    void onlyAStrategyKnowsTheKindOfWorkload() {
+        noClasses()
+                .that()
+                .resideInAPackage("..greyrelease.release..")
+                .and()
+                .resideOutsideOfPackage("..release.workload.deployment..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.fabric8.kubernetes.api.model.apps..")
+                .orShould()
+                .accessFieldWhere(DescribedPredicate.describe(
+                        "it is the Kind of a workload",
+                        access -> access.getTargetOwner().isEquivalentTo(Kind.class)
+                                && access.getName().matches("DEPLOYMENT|REPLICA_SET|STATEFUL_SET|DAEMON_SET")))
+                .check(CODE);
+    }
+
+    @Test
+    void theEngineReachesStrategiesOnlyThroughTheirInterface() {
+        noClasses()
+                .that()
+                .resideInAPackage("..greyrelease.release..")
+                .and()
+                .resideOutsideOfPackages("..release.workload.deployment..", "..release.workload.registry..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("..release.workload.deployment..")
+                .check(CODE);
+    }
+
+    @Test
     void invariantsShareNoCodeWithTrafficShifting() {
         noClasses()
                 .that()
                 .resideInAnyPackage("..rehearsal.invariants..", "..simulator.gateway..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("..release.traffic..", "..release.decide..", "..release.preflight..")
+                .resideInAnyPackage(
+                        "..release.traffic..",
+                        "..release.decide..",
+                        "..release.preflight..",
+                        "..release.workload.deployment..")
                 .because("a mistake in how the release reads a route must not hide itself")
                 .check(CODE);
     }

@@ -4,7 +4,7 @@ import io.jenkins.plugins.greyrelease.cli.live.BatchCheck;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
-import io.jenkins.plugins.greyrelease.release.preflight.ReleaseForecast;
+import io.jenkins.plugins.greyrelease.release.fleet.ReleaseForecast;
 import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;

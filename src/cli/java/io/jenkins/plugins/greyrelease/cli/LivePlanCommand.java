@@ -13,7 +13,7 @@ import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.plan.Plan;
 import io.jenkins.plugins.greyrelease.plan.PlanJson;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
-import io.jenkins.plugins.greyrelease.release.preflight.ReleaseForecast;
+import io.jenkins.plugins.greyrelease.release.fleet.ReleaseForecast;
 import io.jenkins.plugins.greyrelease.runtime.LocalTimes;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.release.SavedRelease;

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.live.BatchCheck;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
-import io.jenkins.plugins.greyrelease.release.preflight.ReleaseForecast;
+import io.jenkins.plugins.greyrelease.release.fleet.ReleaseForecast;
 import io.jenkins.plugins.greyrelease.release.remote.ReleasesUnderWay;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import java.io.PrintWriter;

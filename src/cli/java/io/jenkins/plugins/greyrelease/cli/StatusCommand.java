@@ -119,6 +119,8 @@ final class StatusCommand implements Callable<Integer> {
         return new FailoverStatus(
                 clusters.stream().collect(Collectors.toMap(ClusterReading::cluster, reading -> reading.apps().stream()
                         .map(AppReading::stable)
+                        .filter(Deployment.class::isInstance)
+                        .map(Deployment.class::cast)
                         .toList())),
                 clusters);
     }

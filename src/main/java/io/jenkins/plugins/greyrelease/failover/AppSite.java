@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.jenkins.plugins.greyrelease.failover.Placement.Guest;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.workload.deployment.Deployments;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,7 +31,7 @@ record AppSite(String cluster, Deployment deployment, Optional<HorizontalPodAuto
     /** The available pods that will stay, according to the status; 0 while the status describes an earlier spec. */
     int available() {
         DeploymentStatus status = deployment.getStatus();
-        return status == null || !Workloads.observed(deployment)
+        return status == null || !Deployments.observed(deployment)
                 ? 0
                 : Math.min(replicas(), Objects.requireNonNullElse(status.getAvailableReplicas(), 0));
     }

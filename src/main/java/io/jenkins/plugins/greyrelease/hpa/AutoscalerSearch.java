@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import java.util.ArrayList;
@@ -15,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which autoscalers point at a Deployment, and whether a release can work with them. */
+/** Which autoscalers point at a workload, and whether a release can work with them. */
 final class AutoscalerSearch {
     /** VPA modes that do not restart running pods. */
     private static final Set<String> HARMLESS = Set.of("Off", "Initial");
@@ -26,12 +25,12 @@ final class AutoscalerSearch {
             List<HorizontalPodAutoscaler> hpas,
             List<GenericKubernetesResource> scaledObjects,
             List<GenericKubernetesResource> vpas,
-            Deployment deployment) {
+            HasMetadata workload) {
         List<GenericKubernetesResource> kedas = scaledObjects.stream()
-                .filter(each -> pointsAt(KedaSpec.of(each).path("scaleTargetRef"), each, deployment))
+                .filter(each -> pointsAt(KedaSpec.of(each).path("scaleTargetRef"), each, workload))
                 .toList();
         List<HorizontalPodAutoscaler> own = hpas.stream()
-                .filter(each -> pointsAt(each, deployment))
+                .filter(each -> pointsAt(each, workload))
                 .filter(each -> kedas.stream().noneMatch(keda -> owns(keda, each)))
                 .toList();
         List<String> reasons = new ArrayList<>();
@@ -44,7 +43,7 @@ final class AutoscalerSearch {
         }
         kedas.forEach(each -> heldAt(each).ifPresent(reasons::add));
         vpas.stream()
-                .filter(each -> pointsAt(KedaSpec.of(each).path("targetRef"), each, deployment))
+                .filter(each -> pointsAt(KedaSpec.of(each).path("targetRef"), each, workload))
                 .forEach(each -> restarts(each).ifPresent(reasons::add));
         if (!reasons.isEmpty()) {
             return new Autoscalers.Conflict(reasons);
@@ -55,20 +54,20 @@ final class AutoscalerSearch {
         return kedas.isEmpty() ? new Autoscalers.None() : new Autoscalers.Keda(kedas.get(0));
     }
 
-    private static boolean pointsAt(HorizontalPodAutoscaler hpa, Deployment deployment) {
+    private static boolean pointsAt(HorizontalPodAutoscaler hpa, HasMetadata workload) {
         CrossVersionObjectReference target = hpa.getSpec().getScaleTargetRef();
-        return sameNamespace(hpa, deployment)
-                && "Deployment".equals(target.getKind())
+        return sameNamespace(hpa, workload)
+                && workload.getKind().equals(target.getKind())
                 && (target.getApiVersion() == null || target.getApiVersion().startsWith("apps/"))
-                && deployment.getMetadata().getName().equals(target.getName());
+                && workload.getMetadata().getName().equals(target.getName());
     }
 
     /** KEDA lets kind and apiVersion be absent: then it means a Deployment. */
-    private static boolean pointsAt(JsonNode target, HasMetadata scaler, Deployment deployment) {
-        return sameNamespace(scaler, deployment)
-                && "Deployment".equals(target.path("kind").asText("Deployment"))
+    private static boolean pointsAt(JsonNode target, HasMetadata scaler, HasMetadata workload) {
+        return sameNamespace(scaler, workload)
+                && workload.getKind().equals(target.path("kind").asText("Deployment"))
                 && target.path("apiVersion").asText("apps/v1").startsWith("apps/")
-                && deployment.getMetadata().getName().equals(target.path("name").asText());
+                && workload.getMetadata().getName().equals(target.path("name").asText());
     }
 
     private static boolean sameNamespace(HasMetadata one, HasMetadata other) {

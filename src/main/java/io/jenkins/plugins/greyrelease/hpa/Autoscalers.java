@@ -2,12 +2,11 @@ package io.jenkins.plugins.greyrelease.hpa;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import java.util.List;
 
-/** What scales an app's Deployment. */
+/** What scales an app's workload. */
 public sealed interface Autoscalers {
 
     /** Nothing does. */
@@ -121,7 +120,7 @@ public sealed interface Autoscalers {
     }
 
     /**
-     * Finds what scales {@code deployment} among the autoscalers of its namespace.
+     * Finds what scales {@code workload} among the autoscalers of its namespace.
      *
      * @param hpas all HPAs of the namespace
      * @param scaledObjects all ScaledObjects of the namespace; empty where KEDA is not installed
@@ -131,7 +130,7 @@ public sealed interface Autoscalers {
             List<HorizontalPodAutoscaler> hpas,
             List<GenericKubernetesResource> scaledObjects,
             List<GenericKubernetesResource> vpas,
-            Deployment deployment) {
-        return AutoscalerSearch.search(hpas, scaledObjects, vpas, deployment);
+            HasMetadata workload) {
+        return AutoscalerSearch.search(hpas, scaledObjects, vpas, workload);
     }
 }

@@ -183,6 +183,12 @@ public record Kind<T extends HasMetadata>(
         return BUILT_IN.contains(group) && !plural.equals(SELF_SUBJECT_REVIEW.plural);
     }
 
+    /** This kind for code that handles its objects without knowing their class. */
+    @SuppressWarnings("unchecked")
+    public Kind<HasMetadata> untyped() {
+        return (Kind<HasMetadata>) this;
+    }
+
     /** {@code group/version}, or the version alone in the core group. */
     public String apiVersion() {
         return group.isEmpty() ? version : group + "/" + version;

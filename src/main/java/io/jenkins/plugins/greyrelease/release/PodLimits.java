@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param capacity whether stable shrinks as the canary grows
  * @param maxSurge a count or percentage as in a Deployment; empty: the Deployment's own
- * @param maxUnavailable likewise; empty: as {@code SurgeLimits.of} has it
+ * @param maxUnavailable likewise; empty: as the workload strategy decides
  */
 public record PodLimits(Capacity capacity, Optional<String> maxSurge, Optional<String> maxUnavailable) {
     /** What holds if nothing is said. */

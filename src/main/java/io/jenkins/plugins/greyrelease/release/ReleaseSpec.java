@@ -1,8 +1,9 @@
 package io.jenkins.plugins.greyrelease.release;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.manifest.TemplatePatch;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -116,28 +117,29 @@ public record ReleaseSpec(
         }
 
         /**
-         * The pod template of this Deployment, as {@code kubectl apply} would bring it to what runs.
+         * The pod template of this workload, as {@code kubectl apply} would bring it to what runs.
          *
-         * @param file what the Deployment was read from, as it was named
+         * @param file what the workload was read from, as it was named
          * @param readBefore the same as version {@code da4ad3d} read it, whose releases are named by that
          */
-        record Manifest(String file, Deployment deployment, Optional<Deployment> readBefore) implements Change {
+        record Manifest(String file, HasMetadata workload, Optional<? extends HasMetadata> readBefore)
+                implements Change {
+            public PodTemplateSpec template() {
+                return WorkloadFields.template(workload);
+            }
+
             @Override
             public List<String> images() {
-                return PodImages.of(deployment.getSpec().getTemplate());
+                return PodImages.of(template());
             }
 
             @Override
             public Change withImages(UnaryOperator<String> other) {
-                return new Manifest(file, replaced(deployment, other), readBefore.map(each -> replaced(each, other)));
+                return new Manifest(file, replaced(workload, other), readBefore.map(each -> replaced(each, other)));
             }
 
-            private static Deployment replaced(Deployment in, UnaryOperator<String> other) {
-                return new DeploymentBuilder(in)
-                        .editSpec()
-                        .withTemplate(PodImages.replaced(in.getSpec().getTemplate(), other))
-                        .endSpec()
-                        .build();
+            private static HasMetadata replaced(HasMetadata in, UnaryOperator<String> other) {
+                return WorkloadFields.withTemplate(in, PodImages.replaced(WorkloadFields.template(in), other));
             }
         }
 

@@ -4,6 +4,9 @@ import java.util.regex.Pattern;
 
 /** Patterns of valid names and image references. */
 public final class NamePatterns {
+    /** The maximum length of a DNS label and of a label value. */
+    public static final int LONGEST_LABEL = 63;
+
     /** Name of a Deployment: RFC 1123 subdomain. */
     public static final Pattern NAME =
             Pattern.compile("(?=.{1,253}$)[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*");

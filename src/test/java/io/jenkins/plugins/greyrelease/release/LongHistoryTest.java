@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.workload.deployment.Deployments;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess.Moment;
 import io.jenkins.plugins.greyrelease.simulator.fault.Fault;
@@ -52,7 +53,7 @@ class LongHistoryTest {
                 .noneMatch(Workloads::isParked)
                 .allMatch(set -> Workloads.owns(rig.stable(A, "cart"), set));
         assertThat(sets)
-                .extracting(Workloads::revision)
+                .extracting(Deployments::revision)
                 .containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(1, OLD + 2)
                         .mapToObj(Long::valueOf)
                         .toList());

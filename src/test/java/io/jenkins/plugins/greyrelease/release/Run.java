@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
-import io.jenkins.plugins.greyrelease.release.decide.RolloutDecision;
 import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
 import io.jenkins.plugins.greyrelease.release.state.SurgeLimits;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -52,7 +52,7 @@ public final class Run {
     }
 
     public RolloutAction decide(RolloutGoal goal) {
-        return RolloutDecision.next(world.seen(terms), goal, terms);
+        return WorkloadStrategies.DEFAULT.next(world.seen(terms), goal, terms);
     }
 
     /** Decides and does until it is reached, failed or stopped. */

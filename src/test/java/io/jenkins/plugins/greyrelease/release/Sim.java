@@ -16,15 +16,15 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
-import io.jenkins.plugins.greyrelease.release.decide.RolloutDecision;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
-import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.traffic.AppRoutes;
+import io.jenkins.plugins.greyrelease.release.workload.deployment.DeploymentView;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.simulator.ControllerManager;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
@@ -212,7 +212,7 @@ public final class Sim {
                 "");
         int now = seen.stable().isEmpty()
                 ? 0
-                : RolloutView.of(seen, new RolloutGoal.Hold(), terms).fresh().available();
+                : DeploymentView.of(seen, new RolloutGoal.Hold(), terms).fresh().available();
         if (now > best) {
             progressedAt = time.elapsed();
         }
@@ -221,7 +221,7 @@ public final class Sim {
     }
 
     public RolloutAction decide(RolloutGoal goal) {
-        return RolloutDecision.next(seen(), goal, terms);
+        return WorkloadStrategies.DEFAULT.next(seen(), goal, terms);
     }
 
     /** Another process takes over: what the last one remembered is lost. */

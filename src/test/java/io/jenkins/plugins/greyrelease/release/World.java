@@ -22,6 +22,7 @@ import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.traffic.AppRoutes;
+import io.jenkins.plugins.greyrelease.release.workload.deployment.Deployments;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -215,7 +216,7 @@ public final class World {
         String free = sets.containsKey(name) ? name + counter++ : name;
         long revision = 1
                 + ownedBy(deployment).stream()
-                        .mapToLong(Workloads::revision)
+                        .mapToLong(Deployments::revision)
                         .max()
                         .orElse(0);
         PodTemplateSpec template = new PodTemplateSpecBuilder(
@@ -229,7 +230,7 @@ public final class World {
                 .withName(free)
                 .withNamespace(NS)
                 .withLabels(template.getMetadata().getLabels())
-                .addToAnnotations(Workloads.REVISION, Long.toString(revision))
+                .addToAnnotations(Deployments.REVISION, Long.toString(revision))
                 .endMetadata()
                 .withNewSpec()
                 .withReplicas(0)

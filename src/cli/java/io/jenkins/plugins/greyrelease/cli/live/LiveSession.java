@@ -14,7 +14,7 @@ import io.jenkins.plugins.greyrelease.notify.LinkStore;
 import io.jenkins.plugins.greyrelease.notify.NotificationSender;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.fleet.ReleaseEngine;
-import io.jenkins.plugins.greyrelease.release.preflight.ReleaseForecast;
+import io.jenkins.plugins.greyrelease.release.fleet.ReleaseForecast;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.ProcessLock;

@@ -5,7 +5,7 @@ import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec.Access;
-import io.jenkins.plugins.greyrelease.release.template.SpoiledModes;
+import io.jenkins.plugins.greyrelease.release.workload.deployment.SpoiledModes;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.cli.live;
 
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.overview.AppReading;
@@ -157,8 +158,8 @@ public final class StatusText {
         return List.of(
                 cluster,
                 "no release",
-                AppReading.ready(app.stable()) + "/" + Workloads.replicas(app.stable()) + " ready",
-                String.join(", ", PodImages.of(app.stable().getSpec().getTemplate())));
+                WorkloadFields.readyReplicas(app.stable()) + "/" + Workloads.replicas(app.stable()) + " ready",
+                String.join(", ", PodImages.of(WorkloadFields.template(app.stable()))));
     }
 
     private String silent(ClusterReading cluster, Silence silence) {

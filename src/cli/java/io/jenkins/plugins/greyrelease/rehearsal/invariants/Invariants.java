@@ -1,7 +1,7 @@
 package io.jenkins.plugins.greyrelease.rehearsal.invariants;
 
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
-import io.jenkins.plugins.greyrelease.release.state.SurgeLimits;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedApi;
@@ -127,7 +127,10 @@ public final class Invariants {
                 .forEach(view -> view.agreed(new WatchedApp(
                         spec.namespace(),
                         spec.app(),
-                        SurgeLimits.of(spec, view.first()).maxUnavailable(),
+                        WorkloadStrategies.DEFAULT
+                                .limits(spec, view.first())
+                                .surgeLimits()
+                                .maxUnavailable(),
                         spec.timing().minReady().orElse(Duration.ZERO))));
     }
 

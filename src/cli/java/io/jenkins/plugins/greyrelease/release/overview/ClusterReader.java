@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -12,6 +11,7 @@ import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.cluster.LeaseKeeper;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodTrouble;
@@ -19,6 +19,7 @@ import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
@@ -74,20 +75,22 @@ final class ClusterReader {
         if (!member.allows(key.namespace())) {
             return CompletableFuture.completedFuture(List.of());
         }
-        return find(Kind.DEPLOYMENT, key.namespace(), key.app()).thenCompose(found -> {
-            String release = found.map(each -> Workloads.label(each, ReleaseLabels.RELEASE))
-                    .orElse("");
-            CompletableFuture<Optional<Deployment>> canary = release.isEmpty()
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : find(Kind.DEPLOYMENT, key.namespace(), canary(found.get(), release));
-            return canary.thenCompose(second -> Futures.all(
-                    found.stream().map(stable -> reading(stable, second)).toList()));
-        });
+        return find(WorkloadStrategies.DEFAULT.kind(), key.namespace(), key.app())
+                .thenCompose(found -> {
+                    String release = found.map(each -> Workloads.label(each, ReleaseLabels.RELEASE))
+                            .orElse("");
+                    CompletableFuture<Optional<HasMetadata>> canary = release.isEmpty()
+                            ? CompletableFuture.completedFuture(Optional.empty())
+                            : find(WorkloadStrategies.DEFAULT.kind(), key.namespace(), canary(found.get(), release));
+                    return canary.thenCompose(second -> Futures.all(found.stream()
+                            .map(stable -> reading(stable, second))
+                            .toList()));
+                });
     }
 
     /** All apps that a release has locked, in the namespaces that the fleet names, or everywhere. */
     CompletableFuture<List<AppReading>> underWay() {
-        return Asked.list(member, Kind.DEPLOYMENT, RELEASED)
+        return Asked.list(member, WorkloadStrategies.DEFAULT.kind(), RELEASED)
                 .thenCompose(all -> Futures.all(all.stream()
                         .filter(each -> !Workloads.isCanary(each))
                         .map(stable -> reading(stable, canary(stable, all)))
@@ -104,15 +107,15 @@ final class ClusterReader {
 
     /** The names of all apps in a namespace, for somebody who has mistyped one. */
     CompletableFuture<List<AppKey>> names() {
-        return Asked.list(member, Kind.DEPLOYMENT, Selector.EVERYTHING)
+        return Asked.list(member, WorkloadStrategies.DEFAULT.kind(), Selector.EVERYTHING)
                 .thenApply(all -> all.stream().map(AppKey::of).toList());
     }
 
-    private static String canary(Deployment stable, String release) {
+    private static String canary(HasMetadata stable, String release) {
         return stable.getMetadata().getName() + "-" + release;
     }
 
-    private static Optional<Deployment> canary(Deployment stable, List<Deployment> all) {
+    private static Optional<HasMetadata> canary(HasMetadata stable, List<HasMetadata> all) {
         String name = canary(stable, Workloads.label(stable, ReleaseLabels.RELEASE));
         return all.stream()
                 .filter(each -> each.getMetadata().getName().equals(name))
@@ -121,7 +124,7 @@ final class ClusterReader {
                 .findFirst();
     }
 
-    private CompletableFuture<AppReading> reading(Deployment stable, Optional<Deployment> canary) {
+    private CompletableFuture<AppReading> reading(HasMetadata stable, Optional<HasMetadata> canary) {
         AppKey key = AppKey.of(stable);
         CompletableFuture<AppRecord> record = record(key);
         CompletableFuture<List<FailingPod>> failing = failing(stable, canary);
@@ -166,17 +169,14 @@ final class ClusterReader {
     }
 
     /** Pods are looked at only where some are missing. */
-    private CompletableFuture<List<FailingPod>> failing(Deployment stable, Optional<Deployment> canary) {
+    private CompletableFuture<List<FailingPod>> failing(HasMetadata stable, Optional<HasMetadata> canary) {
         boolean missing = Stream.concat(Stream.of(stable), canary.stream())
-                .anyMatch(each -> AppReading.ready(each) < Workloads.replicas(each));
+                .anyMatch(each -> WorkloadFields.readyReplicas(each) < Workloads.replicas(each));
         if (!missing) {
             return CompletableFuture.completedFuture(List.of());
         }
         return orIfForbidden(
-                cluster.list(
-                                Kind.POD,
-                                stable.getMetadata().getNamespace(),
-                                stable.getSpec().getSelector())
+                cluster.list(Kind.POD, stable.getMetadata().getNamespace(), WorkloadFields.selector(stable))
                         .thenApply(pods -> pods.items().stream()
                                 .filter(pod -> PodState.active(pod) && !PodState.ready(pod))
                                 .flatMap(pod -> PodTrouble.failing(pod, scheduler.now())
@@ -188,7 +188,7 @@ final class ClusterReader {
                 () -> CompletableFuture.completedFuture(List.of()));
     }
 
-    private static boolean isOf(Optional<Deployment> canary, Pod pod) {
+    private static boolean isOf(Optional<HasMetadata> canary, Pod pod) {
         return canary.filter(each -> pod.getMetadata()
                         .getName()
                         .startsWith(each.getMetadata().getName() + "-"))

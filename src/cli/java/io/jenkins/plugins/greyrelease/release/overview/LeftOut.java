@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.overview;
 
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.state.ExcludedCluster;
 import java.time.temporal.ChronoUnit;
@@ -41,6 +42,6 @@ public final class LeftOut {
     }
 
     private static List<String> images(AppReading app) {
-        return PodImages.of(app.stable().getSpec().getTemplate());
+        return PodImages.of(WorkloadFields.template(app.stable()));
     }
 }

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.release.overview;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterProgress.Pods;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
@@ -69,8 +70,8 @@ public final class OverviewJson {
 
     private static void idle(ObjectNode node, AppReading app) {
         node.put("namespace", app.key().namespace()).put("app", app.key().app());
-        PodImages.of(app.stable().getSpec().getTemplate()).forEach(node.putArray("images")::add);
-        node.put("wanted", Workloads.replicas(app.stable())).put("ready", AppReading.ready(app.stable()));
+        PodImages.of(WorkloadFields.template(app.stable())).forEach(node.putArray("images")::add);
+        node.put("wanted", Workloads.replicas(app.stable())).put("ready", WorkloadFields.readyReplicas(app.stable()));
     }
 
     private static void pods(ObjectNode node, Pods pods) {

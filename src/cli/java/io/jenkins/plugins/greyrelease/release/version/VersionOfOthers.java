@@ -1,10 +1,11 @@
 package io.jenkins.plugins.greyrelease.release.version;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,18 +25,19 @@ public record VersionOfOthers(Optional<String> image, String words) {
     /** Reads these clusters; fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}. */
     public static CompletableFuture<VersionOfOthers> of(
             Fleet fleet, List<String> clusters, String namespace, String app) {
-        Map<String, CompletableFuture<Deployment>> asked = new LinkedHashMap<>();
+        Map<String, CompletableFuture<HasMetadata>> asked = new LinkedHashMap<>();
         for (String name : clusters) {
             fleet.member(name)
                     .map(FleetMember::cluster)
-                    .ifPresent(cluster -> asked.put(name, cluster.get(Kind.DEPLOYMENT, namespace, app)));
+                    .ifPresent(
+                            cluster -> asked.put(name, cluster.get(WorkloadStrategies.DEFAULT.kind(), namespace, app)));
         }
         return CompletableFuture.allOf(asked.values().toArray(new CompletableFuture<?>[0]))
                 .thenApply(done -> {
                     Map<String, String> images = new LinkedHashMap<>();
                     asked.forEach((name, answer) -> images.put(
                             name,
-                            PodImages.ownFirst(app, answer.join().getSpec().getTemplate())
+                            PodImages.ownFirst(app, WorkloadFields.template(answer.join()))
                                     .get(0)
                                     .getImage()));
                     TreeSet<String> all = new TreeSet<>(images.values());

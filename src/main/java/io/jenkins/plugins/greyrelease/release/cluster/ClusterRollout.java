@@ -1,8 +1,7 @@
 package io.jenkins.plugins.greyrelease.release.cluster;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.release.Configuration;
@@ -12,7 +11,6 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
-import io.jenkins.plugins.greyrelease.release.preflight.RolloutContext;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppInformers;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
@@ -20,6 +18,8 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.template.ConfigReferences;
+import io.jenkins.plugins.greyrelease.release.traffic.Track;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
 import java.time.Duration;
 import java.util.Optional;
@@ -136,7 +136,7 @@ public final class ClusterRollout {
         } else if (lease == null && !(goal instanceof RolloutGoal.Hold)) {
             lease = new LeaseKeeper(place.cluster(), spec, engine.holder() + "/" + release, engine, serial);
             contact.wants("take the lease of " + spec.app());
-            ahead = AppInformers.ahead(place.cluster(), engine.informers(), spec.namespace());
+            ahead = AppInformers.ahead(engine.strategy(), place.cluster(), engine.informers(), spec.namespace());
             lease.acquire(this::leaseChanged, this::leaseFailed).thenRun(this::acquired);
         } else if (epoch > 0) {
             drive();
@@ -264,14 +264,9 @@ public final class ClusterRollout {
         }
     }
 
-    /** A label selector for the canary's pods; it matches none before they are there. */
-    public String canarySelector() {
-        return driver == null ? AppInformers.selector(place.selector(), "") : driver.canarySelector();
-    }
-
-    /** The same for the pods of the stable version. */
-    public String stableSelector() {
-        return driver == null ? AppInformers.selector(place.selector(), "") : driver.stableSelector();
+    /** A label selector for the pods of one version; it matches none before they exist. */
+    public String selector(Track track) {
+        return driver == null ? AppInformers.selector(engine.strategy(), place.selector(), "") : driver.selector(track);
     }
 
     /** Address of a Service over the canary's pods alone; empty if there is none. */
@@ -345,7 +340,9 @@ public final class ClusterRollout {
     public CompletableFuture<Void> end() {
         detach();
         return readsConfig() && place.refusal().isEmpty()
-                ? new ConfigSweep(place.cluster(), spec).run().thenComposeAsync(done -> free(), serial)
+                ? new ConfigSweep(engine.strategy(), place.cluster(), spec)
+                        .run()
+                        .thenComposeAsync(done -> free(), serial)
                 : free();
     }
 
@@ -413,7 +410,7 @@ public final class ClusterRollout {
      */
     private void readEpoch() {
         place.cluster()
-                .get(Kind.DEPLOYMENT, spec.namespace(), spec.app())
+                .get(engine.strategy().kind(), spec.namespace(), spec.app())
                 .whenComplete((stable, failure) -> serial.execute(() -> {
                     if (closed || epoch > 0) {
                         return;
@@ -433,7 +430,7 @@ public final class ClusterRollout {
                 }));
     }
 
-    private void start(Optional<Deployment> stable) {
+    private void start(Optional<HasMetadata> stable) {
         if (stable.filter(each -> Workloads.isLockedByOther(each, release)).isPresent()) {
             // No Driving event: it opens the record, and would replace the request that resumes the other release.
             lockout.start();
@@ -444,7 +441,7 @@ public final class ClusterRollout {
         drive();
     }
 
-    private int after(Optional<Deployment> stable) {
+    private int after(Optional<HasMetadata> stable) {
         return stable.filter(s -> release.equals(Workloads.label(s, ReleaseLabels.RELEASE)))
                         .map(s -> Workloads.number(s, ReleaseLabels.EPOCH, 0))
                         .orElse(0)
@@ -462,7 +459,9 @@ public final class ClusterRollout {
                     new RolloutAction.Stop(
                             "no-template",
                             "the " + (revert ? "old" : "new") + " version of " + spec.app() + " in " + place.name()
-                                    + " is not in the Deployment's history any more: release it by its image")));
+                                    + " is not in the "
+                                    + engine.strategy().kind().kind()
+                                    + "'s history any more: release it by its image")));
             return;
         }
         Optional<ConfigMap> config = spec.change()

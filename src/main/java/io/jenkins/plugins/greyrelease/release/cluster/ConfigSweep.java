@@ -1,19 +1,21 @@
 package io.jenkins.plugins.greyrelease.release.cluster;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.template.ConfigReferences;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import io.jenkins.plugins.greyrelease.runtime.AdminLog;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.List;
@@ -25,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deletes the ConfigMaps of earlier configurations of an app, once no Deployment and no ReplicaSet of the namespace
+ * Deletes the ConfigMaps of earlier configurations of an app, once no workload and no revision of the namespace
  * names them: then neither a pod nor a rollback needs them.
  *
  * <p>The ConfigMaps are read first, then whether the app is locked. A release writes its ConfigMap after it has locked
@@ -35,11 +37,13 @@ import java.util.stream.Stream;
 final class ConfigSweep {
     private static final AdminLog LOG = new AdminLog(ConfigSweep.class);
 
+    private final WorkloadStrategy strategy;
     private final Cluster cluster;
     private final String namespace;
     private final String app;
 
-    ConfigSweep(Cluster cluster, ReleaseSpec spec) {
+    ConfigSweep(WorkloadStrategy strategy, Cluster cluster, ReleaseSpec spec) {
+        this.strategy = strategy;
         this.cluster = cluster;
         this.namespace = spec.namespace();
         this.app = spec.app();
@@ -48,10 +52,10 @@ final class ConfigSweep {
     /** Never fails: what could not be deleted is left to the next release with a configuration. */
     CompletableFuture<Void> run() {
         return cluster.list(Kind.CONFIG_MAP, namespace, Selector.of(Map.of(ReleaseLabels.CONFIG, app)))
-                .thenCompose(maps -> cluster.list(Kind.DEPLOYMENT, namespace, Selector.EVERYTHING)
-                        .thenCompose(deployments -> cluster.list(Kind.REPLICA_SET, namespace, Selector.EVERYTHING)
+                .thenCompose(maps -> cluster.list(strategy.kind(), namespace, Selector.EVERYTHING)
+                        .thenCompose(workloads -> strategy.revisions(cluster, namespace)
                                 .thenCompose(
-                                        sets -> delete(unneeded(maps.items(), deployments.items(), sets.items())))))
+                                        revisions -> delete(unneeded(maps.items(), workloads.items(), revisions)))))
                 .exceptionally(failure -> {
                     LOG.line(
                             Level.WARNING,
@@ -64,16 +68,17 @@ final class ConfigSweep {
     }
 
     /** Those that nothing names; none while a release is under way, or where the app is gone. */
-    private List<ConfigMap> unneeded(List<ConfigMap> maps, List<Deployment> deployments, List<ReplicaSet> sets) {
-        boolean free = deployments.stream()
+    private List<ConfigMap> unneeded(
+            List<ConfigMap> maps, List<HasMetadata> workloads, List<WorkloadRevision> revisions) {
+        boolean free = workloads.stream()
                 .filter(each -> each.getMetadata().getName().equals(app))
                 .anyMatch(each -> Workloads.label(each, ReleaseLabels.RELEASE).isEmpty());
         if (!free) {
             return List.of();
         }
         Set<String> named = Stream.concat(
-                        deployments.stream().map(each -> each.getSpec().getTemplate()),
-                        sets.stream().map(each -> each.getSpec().getTemplate()))
+                        workloads.stream().map(WorkloadFields::template),
+                        revisions.stream().map(WorkloadRevision::template))
                 .flatMap(template -> ConfigReferences.names(template).stream())
                 .collect(Collectors.toSet());
         return maps.stream()

@@ -1,20 +1,16 @@
 package io.jenkins.plugins.greyrelease.release.cluster;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.End;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
-import io.jenkins.plugins.greyrelease.release.preflight.Preflight;
-import io.jenkins.plugins.greyrelease.release.preflight.PreflightResult;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
-import io.jenkins.plugins.greyrelease.release.preflight.RolloutContext;
-import io.jenkins.plugins.greyrelease.release.preflight.RolloutRecovery;
-import io.jenkins.plugins.greyrelease.release.snapshot.PreflightReader;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -67,8 +63,11 @@ final class DeferredPreflight {
             rollBack(goal);
         } else if (!(goal instanceof RolloutGoal.Hold)) {
             // this also asks a registry again that did not have the image
-            Preflight preflight = new Preflight(place.member(), spec, release, engine.supply(), engine.traffic());
-            ask(preflight.check(), "preflight", answer -> heard(answer, goal), why -> refused(why, goal));
+            ask(
+                    engine.strategy().preflight(place.member(), spec, release, engine.supply(), engine.traffic()),
+                    "preflight",
+                    answer -> heard(answer, goal),
+                    why -> refused(why, goal));
         }
     }
 
@@ -84,7 +83,7 @@ final class DeferredPreflight {
     /** This process has written nothing here, so a rollback does not wait for the cluster if it does not answer. */
     private void rollBack(RolloutGoal goal) {
         ask(
-                new PreflightReader(place.cluster(), spec.namespace()).find(Kind.DEPLOYMENT, spec.app()),
+                engine.strategy().find(place.cluster(), spec.namespace(), spec.app()),
                 "read " + spec.app(),
                 found ->
                         found.filter(this::isLocked).ifPresentOrElse(stable -> goOn(stable, goal), () -> untouched("")),
@@ -96,24 +95,31 @@ final class DeferredPreflight {
     }
 
     /** The lock of a process that died can reach the cluster after this process has read its labels. */
-    private boolean isLocked(Deployment stable) {
+    private boolean isLocked(HasMetadata stable) {
         return release.equals(Workloads.label(stable, ReleaseLabels.RELEASE));
     }
 
-    private void goOn(Deployment stable, RolloutGoal goal) {
-        ask(recovery().underWay(stable), "read " + spec.app(), door::opened, why -> refused(why, goal));
+    private void goOn(HasMetadata stable, RolloutGoal goal) {
+        ask(
+                engine.strategy().inProgress(place.member(), localSpec(), stable),
+                "read " + spec.app(),
+                door::opened,
+                why -> refused(why, goal));
     }
 
-    private RolloutRecovery recovery() {
-        return new RolloutRecovery(
-                place.member(), engine.supply().in(place.member().spec(), spec));
+    private ReleaseSpec localSpec() {
+        return engine.supply().in(place.member().spec(), spec);
     }
 
     private void heard(PreflightResult answer, RolloutGoal goal) {
         if (answer instanceof PreflightResult.Ready ready) {
             door.opened(RolloutContext.ready(place.member(), spec, ready));
         } else if (answer instanceof PreflightResult.Done done) {
-            ask(recovery().ended(done.stable(), false), "read " + spec.app(), door::opened, why -> refused(why, goal));
+            ask(
+                    engine.strategy().ended(place.member(), localSpec(), done.stable(), false),
+                    "read " + spec.app(),
+                    door::opened,
+                    why -> refused(why, goal));
         } else if (answer instanceof PreflightResult.InProgress own && isLocked(own.stable())) {
             goOn(own.stable(), goal);
         } else if (answer instanceof PreflightResult.InProgress other) {

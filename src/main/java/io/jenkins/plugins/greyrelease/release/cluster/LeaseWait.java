@@ -1,15 +1,14 @@
 package io.jenkins.plugins.greyrelease.release.cluster;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.preflight.OtherRelease;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
-import io.jenkins.plugins.greyrelease.release.preflight.RolloutContext;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.AdminLog;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -96,7 +95,7 @@ final class LeaseWait {
 
     private void look(String holder) {
         place.cluster()
-                .get(Kind.DEPLOYMENT, spec.namespace(), spec.app())
+                .get(engine.strategy().kind(), spec.namespace(), spec.app())
                 .whenComplete((stable, failure) -> serial.execute(() -> {
                     if (over) {
                         return;
@@ -117,7 +116,7 @@ final class LeaseWait {
                 }));
     }
 
-    private void found(Deployment stable, String holder) {
+    private void found(HasMetadata stable, String holder) {
         String other = Workloads.label(stable, ReleaseLabels.RELEASE);
         if (other.equals(release)
                 || mayWait

@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.release.cluster;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import java.util.Optional;
 
 /**
@@ -11,18 +11,19 @@ import java.util.Optional;
  * one that is to create the canary writes it again, which changes nothing where it is there.
  */
 final class NewConfigMap {
+    private final WorkloadStrategy strategy;
     private final Optional<ConfigMap> map;
     private boolean written;
 
     /** @param map empty: the release brings no configuration, or takes one back */
-    NewConfigMap(Optional<ConfigMap> map) {
+    NewConfigMap(WorkloadStrategy strategy, Optional<ConfigMap> map) {
+        this.strategy = strategy;
         this.map = map;
     }
 
     /** This action, or the one that has to come first. */
     RolloutAction before(RolloutAction next) {
-        boolean canary = next instanceof RolloutAction.Create<?> create && create.kind() == Kind.DEPLOYMENT;
-        if (written || map.isEmpty() || !canary) {
+        if (written || map.isEmpty() || !strategy.introducesTemplate(next)) {
             return next;
         }
         return new RolloutAction.Provide(

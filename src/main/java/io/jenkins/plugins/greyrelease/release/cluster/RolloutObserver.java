@@ -1,9 +1,10 @@
 package io.jenkins.plugins.greyrelease.release.cluster;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
+import io.jenkins.plugins.greyrelease.release.snapshot.WorkloadModel;
 import io.jenkins.plugins.greyrelease.release.state.CommandLabel;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
@@ -21,6 +22,7 @@ import java.util.function.Consumer;
  * <p>Threads: {@link #note} on the release's own executor; {@link #pods} and {@link #routed} are thread-safe.
  */
 final class RolloutObserver {
+    private final WorkloadModel model;
     private final RolloutTerms terms;
     private final Consumer<RolloutEvent> listener;
     private volatile AppSnapshot last;
@@ -29,7 +31,8 @@ final class RolloutObserver {
     private boolean told;
     private String asked = "";
 
-    RolloutObserver(RolloutTerms terms, Consumer<RolloutEvent> listener) {
+    RolloutObserver(WorkloadModel model, RolloutTerms terms, Consumer<RolloutEvent> listener) {
+        this.model = model;
         this.terms = terms;
         this.listener = listener;
     }
@@ -37,7 +40,7 @@ final class RolloutObserver {
     /** Called with each new snapshot. */
     void note(AppSnapshot seen) {
         last = seen;
-        Optional<Deployment> held =
+        Optional<? extends HasMetadata> held =
                 seen.stable().filter(s -> terms.release().equals(Workloads.label(s, ReleaseLabels.RELEASE)));
         int wanted = held.filter(this::isCurrent)
                 .map(s -> Workloads.desired(s, terms))
@@ -66,7 +69,7 @@ final class RolloutObserver {
     }
 
     /** After an outage, the cache lags behind live reads. Its replicas must not undo what a live read has reported. */
-    private boolean isCurrent(Deployment stable) {
+    private boolean isCurrent(HasMetadata stable) {
         ObjectMeta seen = stable.getMetadata();
         if (newest != null && Objects.equals(newest.getUid(), seen.getUid()) && generation(seen) < generation(newest)) {
             return false;
@@ -87,6 +90,6 @@ final class RolloutObserver {
 
     /** Pods in the last snapshot; empty if there is none yet. */
     Optional<PodCounts> pods() {
-        return Optional.ofNullable(last).map(seen -> PodCounts.of(seen, terms));
+        return Optional.ofNullable(last).map(seen -> model.count(seen, terms));
     }
 }

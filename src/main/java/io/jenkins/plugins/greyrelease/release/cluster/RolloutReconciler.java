@@ -8,9 +8,7 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutAction.End;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Reached;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Write;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
-import io.jenkins.plugins.greyrelease.release.decide.RolloutDecision;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
-import io.jenkins.plugins.greyrelease.release.preflight.RolloutContext;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppInformers;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppObjects;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
@@ -19,6 +17,9 @@ import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.traffic.AppRoutes;
+import io.jenkins.plugins.greyrelease.release.traffic.Track;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import io.jenkins.plugins.greyrelease.runtime.AdminLog;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
@@ -49,6 +50,7 @@ final class RolloutReconciler {
     private static final AdminLog LOG = new AdminLog(RolloutReconciler.class);
 
     private final Cluster cluster;
+    private final WorkloadStrategy strategy;
     private final RolloutTerms terms;
     private final Scheduler scheduler;
     private final Executor serial;
@@ -112,20 +114,22 @@ final class RolloutReconciler {
     RolloutReconciler(RolloutContext place, LeaseKeeper lease, RolloutTerms terms, Setting setting) {
         ProcessContext engine = setting.engine();
         this.cluster = place.cluster();
+        this.strategy = engine.strategy();
         this.terms = terms;
         this.scheduler = engine.scheduler();
         this.serial = setting.serial();
         this.lease = lease;
         this.listener = setting.listener();
-        this.config = new NewConfigMap(setting.config());
+        this.config = new NewConfigMap(strategy, setting.config());
         this.lockout = setting.lockout();
         this.backoff = new Backoff(engine.ids(), Duration.ofMillis(200), Duration.ofSeconds(30));
         this.contact = new ClusterReachability(scheduler, serial, listener);
-        this.reporter = new RolloutObserver(terms, listener);
+        this.reporter = new RolloutObserver(strategy, terms, listener);
         this.gateways = new GatewayProbes(cluster, scheduler, serial, this::look);
         progress.begin(scheduler.elapsed());
         this.news = new Debouncer(scheduler, serial, this::changed);
-        this.eyes = new AppInformers(cluster, engine.informers(), engine.traffic(), terms, place.selector(), news);
+        this.eyes = new AppInformers(
+                strategy, cluster, engine.informers(), engine.traffic(), terms, place.selector(), news);
         serial.execute(this::look);
     }
 
@@ -175,14 +179,9 @@ final class RolloutReconciler {
         look();
     }
 
-    /** Labels of the app and the hash of the canary's ReplicaSet, as {@code kubectl -l} takes them. */
-    String canarySelector() {
-        return eyes.canarySelector();
-    }
-
-    /** The same for the pods of the stable version. */
-    String stableSelector() {
-        return eyes.stableSelector();
+    /** See {@link AppInformers#selector(Track)}. */
+    String selector(Track track) {
+        return eyes.selector(track);
     }
 
     /** See {@link ClusterRollout#preview}. */
@@ -261,7 +260,7 @@ final class RolloutReconciler {
         progress.note(seen, scheduler.elapsed());
         reporter.note(seen);
         AppSnapshot timed = seen.timed(progress.at(), routes.note(seen.routes(), scheduler.elapsed()));
-        RolloutAction next = config.before(RolloutDecision.next(timed, goal, terms));
+        RolloutAction next = config.before(strategy.next(timed, goal, terms));
         return next instanceof Write write ? repeated.stop(write).orElse(write) : next;
     }
 

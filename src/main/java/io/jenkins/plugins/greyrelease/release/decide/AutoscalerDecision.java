@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a release does with the app's autoscaler: stay within its bounds, freeze it, restore it. */
-final class AutoscalerDecision {
+public final class AutoscalerDecision {
     /** An HPA decides every 15 s: after this time, a decision from before the freeze has been written. */
     static final Duration SYNC = Duration.ofSeconds(16);
 
@@ -31,7 +31,7 @@ final class AutoscalerDecision {
     }
 
     /** How many pods the autoscaler's present maximum allows for stable and canary together. */
-    static int max(RolloutView view) {
+    public static int max(RolloutView view) {
         return of(view) instanceof Autoscalers.Scaler scaler ? scaler.max() : Integer.MAX_VALUE;
     }
 
@@ -40,7 +40,7 @@ final class AutoscalerDecision {
      *
      * @param settle whether to wait until its last decision has been carried out
      */
-    static Optional<RolloutAction> freeze(RolloutView view, boolean settle) {
+    public static Optional<RolloutAction> freeze(RolloutView view, boolean settle) {
         Autoscalers found = of(view);
         if (found instanceof Autoscalers.Conflict conflict) {
             return Optional.of(new Stop("autoscalers", conflict.reason()));
@@ -75,7 +75,7 @@ final class AutoscalerDecision {
     }
 
     /** Whether this release holds an autoscaler of the app frozen. */
-    static boolean frozen(RolloutView view) {
+    public static boolean frozen(RolloutView view) {
         return Stream.concat(view.seen().autoscalers().stream(), view.seen().scaledObjects().stream())
                 .anyMatch(each -> AutoscalerFreeze.frozenBy(each)
                         .filter(view.terms().release()::equals)
@@ -83,7 +83,7 @@ final class AutoscalerDecision {
     }
 
     /** Undoes a freeze; empty when nothing is frozen. */
-    static Optional<RolloutAction> thaw(RolloutView view) {
+    public static Optional<RolloutAction> thaw(RolloutView view) {
         return Stream.concat(
                         view.seen().autoscalers().stream()
                                 .map(hpa -> move(view, Kind.HPA, hpa, AutoscalerFreeze.thaw(hpa), THAW)),

@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.release.decide;
 
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
-import io.jenkins.plugins.greyrelease.release.action.DeploymentEdit;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.action.WorkloadEdit;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -12,16 +12,16 @@ import java.util.Optional;
  * Writes a {@link CheckProgress} to its labels. This comes before the routes change: a process that finds the routes
  * changed must also find the reason.
  */
-final class CheckProgressDecision {
+public final class CheckProgressDecision {
     private CheckProgressDecision() {}
 
     /** The write that stores the progress; empty if the labels have it. */
-    static Optional<RolloutAction> store(RolloutView view, CheckProgress wanted) {
+    public static Optional<RolloutAction> store(RolloutView view, CheckProgress wanted) {
         CheckProgress stored = CheckProgress.read(view.stable(), wanted.batch());
         if (stored.labels().equals(wanted.labels())) {
             return Optional.empty();
         }
-        DeploymentEdit edit = DeploymentEdit.of(view.stable());
+        WorkloadEdit edit = view.edit();
         ReleaseLabels.OF_CHECKS.forEach(edit::without);
         wanted.labels().forEach(edit::label);
         return Optional.of(edit.write("note on " + view.terms().app() + " that " + describe(wanted, stored)));

@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.release.decide;
 
-import io.jenkins.plugins.greyrelease.release.action.DeploymentEdit;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Reached;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
@@ -8,7 +7,6 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -25,7 +23,7 @@ final class PauseDecision {
                 || pause.label().equals(view.stableLabel(ReleaseLabels.PAUSED))) {
             return Optional.empty();
         }
-        return Optional.of(DeploymentEdit.of(view.stable())
+        return Optional.of(view.edit()
                 .label(ReleaseLabels.PAUSED, pause.label())
                 .write("note on " + view.terms().app() + " that release "
                         + view.terms().release() + " is "
@@ -35,15 +33,15 @@ final class PauseDecision {
     }
 
     /** The next action in a paused cluster. */
-    static RolloutAction next(RolloutView view) {
-        return CapacityDecision.whole(view).or(() -> storePassedCheck(view)).orElseGet(() -> still(view));
+    static RolloutAction next(WorkloadDecision pods) {
+        RolloutView view = pods.view();
+        return pods.restoreCapacity()
+                .or(() -> storePassedCheck(view, pods.startedBatch()))
+                .orElseGet(() -> still(view));
     }
 
     /** Not needed once the next batch has started, which proves the same. */
-    private static Optional<RolloutAction> storePassedCheck(RolloutView view) {
-        int started = view.canary()
-                .map(canary -> Workloads.number(canary, ReleaseLabels.BATCH, 0))
-                .orElse(0);
+    private static Optional<RolloutAction> storePassedCheck(RolloutView view, int started) {
         return view.goal() instanceof RolloutGoal.Pause pause
                         && pause.check().passed()
                         && pause.check().batch() == started
@@ -64,27 +62,17 @@ final class PauseDecision {
      * Removes the label when the release goes on. After a failure, the canary pods' restarts so far are accepted first,
      * because a person said to go on; the next restart fails the batch again.
      */
-    static Optional<RolloutAction> end(RolloutView view) {
+    static Optional<RolloutAction> end(WorkloadDecision pods) {
+        RolloutView view = pods.view();
         Optional<PauseReason> pause = PauseReason.read(view.stableLabel(ReleaseLabels.PAUSED));
         if (pause.isEmpty()) {
             return Optional.empty();
         }
-        Optional<RolloutAction> accepted = view.canary()
-                .filter(canary -> pause.get().cause() == PauseReason.Cause.FAILURE && view.canaryLives())
-                .flatMap(canary -> accept(view));
-        return accepted.or(() -> Optional.of(DeploymentEdit.of(view.stable())
+        Optional<RolloutAction> accepted =
+                pause.get().cause() == PauseReason.Cause.FAILURE ? pods.acceptFailures() : Optional.empty();
+        return accepted.or(() -> Optional.of(view.edit()
                 .without(ReleaseLabels.PAUSED)
                 .write("note on " + view.terms().app() + " that release "
                         + view.terms().release() + " goes on")));
-    }
-
-    private static Optional<RolloutAction> accept(RolloutView view) {
-        int restarts = CanaryHealth.restarts(view);
-        return restarts <= Workloads.number(view.stable(), ReleaseLabels.RESTARTS, 0)
-                ? Optional.empty()
-                : Optional.of(DeploymentEdit.of(view.stable())
-                        .label(ReleaseLabels.RESTARTS, restarts)
-                        .write("accept " + restarts + " restarts of canary "
-                                + view.terms().canaryName() + ": a person said go on"));
     }
 }

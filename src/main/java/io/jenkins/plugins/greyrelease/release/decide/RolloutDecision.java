@@ -1,10 +1,11 @@
 package io.jenkins.plugins.greyrelease.release.decide;
 
-import io.jenkins.plugins.greyrelease.release.action.DeploymentEdit;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Stop;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.action.WorkloadEdit;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
 import io.jenkins.plugins.greyrelease.release.snapshot.DrainReservation;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
@@ -24,19 +25,16 @@ import java.util.Optional;
 public final class RolloutDecision {
     private RolloutDecision() {}
 
-    /** The next action in one cluster. */
-    public static RolloutAction next(AppSnapshot seen, RolloutGoal goal, RolloutTerms terms) {
-        if (seen.stable()
-                .filter(s -> s.getMetadata().getDeletionTimestamp() == null)
-                .isEmpty()) {
-            return gone(seen, goal, terms);
-        }
-        RolloutView view = RolloutView.of(seen, goal, terms);
+    /** The next action in a cluster in which the app's workload exists. */
+    public static RolloutAction next(WorkloadDecision pods) {
+        RolloutView view = pods.view();
+        RolloutGoal goal = view.goal();
+        RolloutTerms terms = view.terms();
         if (!view.held()) {
-            // A Deployment that another release has locked is never written.
+            // A workload that another release has locked is never written.
             return view.stableLabel(ReleaseLabels.RELEASE).isEmpty()
-                    ? answering(view, LockDecision.next(view))
-                    : LockDecision.next(view);
+                    ? answering(view, LockDecision.next(pods))
+                    : LockDecision.next(pods);
         }
         int epoch = Workloads.number(view.stable(), ReleaseLabels.EPOCH, 0);
         if (epoch != terms.epoch()) {
@@ -54,22 +52,17 @@ public final class RolloutDecision {
                             + " was begun with another pod template than the one given now. Run it again as it was, "
                             + "or roll back");
         }
-        return TrafficDecision.next(view, work(view));
+        return TrafficDecision.next(view, pods.finish().orElseGet(() -> work(pods)));
     }
 
-    private static RolloutAction work(RolloutView view) {
-        return switch (view.step()) {
-            case HANDOVER -> HandOverDecision.next(view);
-            case ROLL -> RollingUpdateDecision.next(view);
-            case DONE -> CleanupDecision.next(view);
-            default ->
-                answering(
-                        view,
-                        PauseDecision.note(view)
-                                .or(() -> DrainReservation.stale(view))
-                                .or(() -> ExternalEditDecision.next(view))
-                                .orElseGet(() -> towards(view)));
-        };
+    private static RolloutAction work(WorkloadDecision pods) {
+        RolloutView view = pods.view();
+        return answering(
+                view,
+                PauseDecision.note(view)
+                        .or(() -> DrainReservation.stale(view))
+                        .or(pods::externalEdit)
+                        .orElseGet(() -> towards(pods)));
     }
 
     /**
@@ -83,35 +76,34 @@ public final class RolloutDecision {
                 || !asked.equals(view.seen().answered())) {
             return move;
         }
-        return DeploymentEdit.of(view.stable())
+        return view.edit()
                 .without(ReleaseLabels.ASKED)
                 .write("note on " + view.terms().app() + " that what was asked for by its label is answered");
     }
 
-    private static RolloutAction towards(RolloutView view) {
+    private static RolloutAction towards(WorkloadDecision pods) {
+        RolloutView view = pods.view();
         if (view.goal() instanceof RolloutGoal.Still) {
-            return PauseDecision.next(view);
+            return PauseDecision.next(pods);
         }
         if (view.goal() instanceof RolloutGoal.Claim) {
-            return CapacityDecision.whole(view)
+            return pods.restoreCapacity()
                     .orElse(new RolloutAction.Reached(
                             RolloutAction.End.CLAIMED, view.terms().app() + " is locked, to be rolled back"));
         }
         if (view.goal() instanceof RolloutGoal.Back || view.goingBack()) {
             // A cluster that rolls back never turns to the new version again.
-            return RollbackDecision.next(view);
+            return pods.rollBack();
         }
         boolean promoting = view.goal() instanceof RolloutGoal.Promote
                 || view.phaseIs(ReleasePhase.PROMOTE)
                 || view.step() == FinishStep.DRAIN;
-        return PauseDecision.end(view)
-                .orElseGet(() -> promoting
-                        ? PromotionDecision.next(view)
-                        : BatchDecision.next(view, (RolloutGoal.Grow) view.goal()));
+        return PauseDecision.end(pods)
+                .orElseGet(() -> promoting ? pods.promote() : pods.grow((RolloutGoal.Grow) view.goal()));
     }
 
     private static RolloutAction raise(RolloutView view) {
-        return DeploymentEdit.of(view.stable())
+        return view.edit()
                 .label(ReleaseLabels.EPOCH, view.terms().epoch())
                 .write("raise the epoch of " + view.terms().app() + " to "
                         + view.terms().epoch() + ": this process drives the release now");
@@ -124,7 +116,7 @@ public final class RolloutDecision {
         int epoch = view.terms().epoch();
         return view.canary()
                 .filter(canary -> view.canaryLives() && Workloads.number(canary, ReleaseLabels.EPOCH, epoch) < epoch)
-                .map(canary -> DeploymentEdit.of(canary)
+                .map(canary -> new WorkloadEdit(view.kind(), canary)
                         .label(ReleaseLabels.EPOCH, epoch)
                         .write("raise the epoch of canary " + view.terms().canaryName() + " to " + epoch));
     }
@@ -136,15 +128,16 @@ public final class RolloutDecision {
                         + ", ours is " + terms.epoch() + "). Nothing is written from here any more");
     }
 
-    private static RolloutAction gone(AppSnapshot seen, RolloutGoal goal, RolloutTerms terms) {
+    /** The next action in a cluster in which the app's workload was deleted. */
+    public static RolloutAction gone(Kind<?> kind, AppSnapshot seen, RolloutGoal goal, RolloutTerms terms) {
         if (goal instanceof RolloutGoal.Still) {
-            return new Wait("deployment/" + terms.app() + ", which is not there", Duration.ZERO);
+            return new Wait(kind.named(terms.app()) + ", which is not there", Duration.ZERO);
         }
         String canary =
                 seen.canary().isEmpty() ? "" : " Canary " + terms.canaryName() + " is still there and left alone.";
         return new Stop(
                 "stable-gone",
-                "deployment/" + terms.app() + " was deleted during release " + terms.release() + "." + canary
+                kind.named(terms.app()) + " was deleted during release " + terms.release() + "." + canary
                         + " Create it again, then roll back or release again");
     }
 }

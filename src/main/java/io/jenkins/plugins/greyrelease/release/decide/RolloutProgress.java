@@ -47,6 +47,30 @@ public record RolloutProgress(
         REGROWN
     }
 
+    /** A cluster that the release has not changed yet. */
+    public static RolloutProgress untouched(String cluster, int desired) {
+        return new RolloutProgress(cluster, Stage.UNTOUCHED, desired, 0, false, false, 0);
+    }
+
+    /** A cluster that runs the new version and has no lock. */
+    public static RolloutProgress finished(String cluster, int desired) {
+        return untouched(cluster, desired).at(Stage.NEW);
+    }
+
+    /** A cluster that could not be read. The release may have changed it. */
+    public static RolloutProgress unreachable(String cluster) {
+        return untouched(cluster, 0).at(Stage.FORWARD).answering(false);
+    }
+
+    /**
+     * A cluster that an earlier process has locked. No batch counts as reached until this process has seen that itself.
+     *
+     * @param batch the highest batch that has started; 0 if none has
+     */
+    public static RolloutProgress resumed(String cluster, Stage stage, int desired, int batch) {
+        return new RolloutProgress(cluster, stage, desired, 0, false, false, batch > 0 ? -1 : 0);
+    }
+
     /** Whether some of its users may get the new version before that is approved. */
     public boolean exposed() {
         return stage == Stage.RESERVED || stage == Stage.FORWARD || stage == Stage.PROMOTING || stage == Stage.BACK;

@@ -4,17 +4,15 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions.Propagation;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
+import io.jenkins.plugins.greyrelease.release.snapshot.RevisionPods;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
-import io.jenkins.plugins.greyrelease.release.snapshot.VersionPods;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
-import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.traffic.AppRoutes;
 import io.jenkins.plugins.greyrelease.release.traffic.AppServices;
@@ -24,7 +22,6 @@ import io.jenkins.plugins.greyrelease.release.traffic.Track;
 import io.jenkins.plugins.greyrelease.release.traffic.VersionNames;
 import io.jenkins.plugins.greyrelease.release.traffic.VersionServices;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -103,35 +100,17 @@ final class ServiceDecision {
         return obsolete.stream().findFirst().map(copy -> delete(copy.kind(), copy.object(), "its original is gone"));
     }
 
-    /**
-     * The template hash of a version's pods. It changes only if another ReplicaSet of that version has more available
-     * pods, as after a {@code kubectl rollout restart} of the stable Deployment.
-     */
+    /** The template hash of a version's pods. */
     Optional<String> hash(Track track) {
-        List<ReplicaSet> sets = pods(track).sets();
-        Optional<ReplicaSet> best = sets.stream()
-                .filter(set -> set.getMetadata().getDeletionTimestamp() == null)
-                .max(Comparator.comparingInt(VersionPods::availableIn)
-                        .thenComparingInt(Workloads::replicas)
-                        .thenComparingLong(Workloads::revision));
-        Optional<String> current = services.generated().stream()
-                .filter(each -> Workloads.label(each, ReleaseLabels.TRACK).equals(track.word()))
-                .flatMap(each -> ServicePins.hash(each).stream())
-                .findFirst();
-        int available = sets.stream()
-                .filter(set -> current.equals(Optional.of(hash(set))))
-                .mapToInt(VersionPods::availableIn)
-                .sum();
-        return best.filter(set -> current.isEmpty() || VersionPods.availableIn(set) > available)
-                .map(ServiceDecision::hash)
-                .or(() -> current);
+        return pods(track)
+                .hash(services.generated().stream()
+                        .filter(each ->
+                                Workloads.label(each, ReleaseLabels.TRACK).equals(track.word()))
+                        .flatMap(each -> ServicePins.hash(each).stream())
+                        .findFirst());
     }
 
-    private static String hash(ReplicaSet set) {
-        return Workloads.label(set, TemplateHash.POD_TEMPLATE_HASH);
-    }
-
-    private VersionPods pods(Track track) {
+    private RevisionPods pods(Track track) {
         return track == Track.CANARY ? view.fresh() : view.old();
     }
 

@@ -10,6 +10,8 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Reached;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.FinishStep;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.traffic.AppRoutes;
 import io.jenkins.plugins.greyrelease.release.traffic.Division;
 import io.jenkins.plugins.greyrelease.release.traffic.RouteConflicts;
@@ -58,7 +60,7 @@ final class TrafficDecision {
         this.seen = view.seen().routes();
         this.policy = view.terms().traffic();
         this.names = seen.names();
-        this.shares = new TrafficShares(view, TrafficShares.Pods.after(decided, view));
+        this.shares = new TrafficShares(view, view.requestedAfter(decided));
         this.services = new ServiceDecision(view, names);
         List<TrafficRoute<?>> all = seen.read(names);
         this.routes = all.stream()
@@ -78,14 +80,14 @@ final class TrafficDecision {
 
     private Optional<RolloutAction> before(RolloutAction decided) {
         // In the fallback of the hand-over, stable creates its own pods, which no generated Service may select
-        if (shares.after().ends() || view.step() == FinishStep.ROLL) {
+        if (unlocks(decided) || view.step() == FinishStep.ROLL) {
             return restore();
         }
         Optional<RolloutAction> urgent = awayFromNothing().or(this::repair);
         if (urgent.isPresent()) {
             return urgent;
         }
-        if (shares.after().canary() > 0 && view.canarySpec() == 0) {
+        if (shares.after().canary() > 0 && view.requested().canary() == 0) {
             return sharedSincePreflight().or(() -> advance(0));
         }
         if (view.goingBack()) {
@@ -101,6 +103,13 @@ final class TrafficDecision {
         return shares.removesPods() || isReached
                 ? advance(shares.forward(currentShares().anyMatch(share -> share == TrafficPolicy.ALL)))
                 : Optional.empty();
+    }
+
+    private boolean unlocks(RolloutAction action) {
+        return action instanceof RolloutAction.Update<?> update
+                && update.kind().equals(view.kind())
+                && update.object().getMetadata().getName().equals(view.terms().app())
+                && Workloads.label(update.object(), ReleaseLabels.RELEASE).isEmpty();
     }
 
     /**

@@ -1,41 +1,22 @@
 package io.jenkins.plugins.greyrelease.release.decide;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
-import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
-import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.traffic.Division;
 import java.util.List;
 
 /**
  * Computes the share of requests for the new version, in tenths of a percent.
  *
- * @param after the pods that the two Deployments ask for after the action that was decided
+ * @param after the pods that the controllers are asked for after the action that was decided
  */
-record TrafficShares(RolloutView view, Pods after) {
-    /** @param ends whether the action removes the release's labels */
-    record Pods(int stable, int canary, boolean ends) {
-        static Pods after(RolloutAction action, RolloutView view) {
-            int stable = view.stableSpec();
-            int canary = view.canarySpec();
-            if (action instanceof RolloutAction.Update<?> update && update.object() instanceof Deployment deployment) {
-                int replicas = Workloads.replicas(deployment);
-                boolean isStable =
-                        deployment.getMetadata().getName().equals(view.terms().app());
-                boolean ends = isStable
-                        && Workloads.label(deployment, ReleaseLabels.RELEASE).isEmpty();
-                return new Pods(isStable ? replicas : stable, isStable ? canary : replicas, ends);
-            }
-            return new Pods(stable, canary, false);
-        }
-    }
+record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
 
     /** Whether the action removes pods. */
     boolean removesPods() {
-        return after.canary() < view.canarySpec() || after.stable() < view.stableSpec();
+        return after.canary() < view.requested().canary()
+                || after.stable() < view.requested().stable();
     }
 
     /** The share with the rules for {@code match}, {@code users} and {@code mirror}, where these have a purpose. */

@@ -9,10 +9,12 @@ import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases;
+import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.release.preflight.OtherRelease;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseOrigin;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.ProcessProof;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
@@ -50,7 +52,8 @@ public final class ReleaseEngine implements Releases {
                 new Informers(scheduler, ids),
                 extensions,
                 holder + "/" + ids.next(8),
-                ProcessProof.NONE);
+                ProcessProof.NONE,
+                WorkloadStrategies.DEFAULT);
     }
 
     private ReleaseEngine(ProcessContext engine) {
@@ -67,7 +70,8 @@ public final class ReleaseEngine implements Releases {
                 engine.informers(),
                 engine.extensions(),
                 engine.holder(),
-                proof));
+                proof,
+                engine.strategy()));
     }
 
     /** With the product's own extensions. */

@@ -13,9 +13,10 @@ import io.jenkins.plugins.greyrelease.release.cluster.ClusterRollout;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress;
 import io.jenkins.plugins.greyrelease.release.preflight.ReleaseRemarks;
-import io.jenkins.plugins.greyrelease.release.preflight.RolloutContext;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
+import io.jenkins.plugins.greyrelease.release.traffic.Track;
 import io.jenkins.plugins.greyrelease.release.version.RolledBackVersion;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -117,8 +118,8 @@ final class ReleaseReports {
                             target.cluster(),
                             state.spec().app() + "-" + release,
                             state.spec().app(),
-                            rollout.canarySelector(),
-                            rollout.stableSelector(),
+                            rollout.selector(Track.CANARY),
+                            rollout.selector(Track.STABLE),
                             target.to(),
                             surge ? desired : desired - target.to(),
                             rollout.preview());

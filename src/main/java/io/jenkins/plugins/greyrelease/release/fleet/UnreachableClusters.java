@@ -3,8 +3,8 @@ package io.jenkins.plugins.greyrelease.release.fleet;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.preflight.ReleaseStart;
-import io.jenkins.plugins.greyrelease.release.preflight.RolloutContext;
-import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
@@ -22,6 +22,7 @@ final class UnreachableClusters {
 
     private final List<RolloutContext> places;
     private final ReleaseSpec spec;
+    private final WorkloadStrategy strategy;
     private final Scheduler scheduler;
     private final Executor serial;
     private final ReleaseReopening owner;
@@ -32,6 +33,7 @@ final class UnreachableClusters {
                 open.places().values().stream().filter(RolloutContext::isSilent).toList();
         this.spec = open.state().spec();
         this.scheduler = parts.engine().scheduler();
+        this.strategy = parts.engine().strategy();
         this.serial = parts.serial();
         this.owner = parts.owner();
     }
@@ -64,11 +66,7 @@ final class UnreachableClusters {
             return;
         }
         List<CompletableFuture<Boolean>> asked = places.stream()
-                .map(place -> KubeCalls.find(
-                                place.cluster(),
-                                io.jenkins.plugins.greyrelease.kube.Kind.DEPLOYMENT,
-                                spec.namespace(),
-                                spec.app())
+                .map(place -> strategy.find(place.cluster(), spec.namespace(), spec.app())
                         .handle((found, failure) -> failure == null))
                 .toList();
         Futures.all(asked).thenAccept(answers -> serial.execute(() -> heard(answers)));

@@ -1,15 +1,14 @@
 package io.jenkins.plugins.greyrelease.release.overview;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 
 /** An app of the fleet. */
 public record AppKey(String namespace, String app) implements Comparable<AppKey> {
 
-    /** The app with the name of this Deployment. */
-    public static AppKey of(Deployment deployment) {
+    /** The app with the name of this workload. */
+    public static AppKey of(HasMetadata workload) {
         return new AppKey(
-                deployment.getMetadata().getNamespace(),
-                deployment.getMetadata().getName());
+                workload.getMetadata().getNamespace(), workload.getMetadata().getName());
     }
 
     /** {@code shop/cart}. */

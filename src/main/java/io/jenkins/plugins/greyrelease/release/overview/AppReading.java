@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.overview;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.RecordedEvent;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
@@ -11,14 +11,14 @@ import java.util.Optional;
 /**
  * One app in one cluster, as the cluster shows it.
  *
- * @param stable the app's own Deployment
+ * @param stable the app's own workload
  * @param canary the release's second one
  * @param driver who holds the app's Lease
  * @param record of the app in this cluster
  * @param failing pods that are not ready
  */
 public record AppReading(
-        Deployment stable, Optional<Deployment> canary, Driver driver, AppRecord record, List<FailingPod> failing) {
+        HasMetadata stable, Optional<HasMetadata> canary, Driver driver, AppRecord record, List<FailingPod> failing) {
     public AppReading {
         failing = List.copyOf(failing);
     }
@@ -35,12 +35,5 @@ public record AppReading(
     /** What the record says of that release. */
     List<RecordedEvent> events() {
         return record.of(release());
-    }
-
-    /** Pods of a Deployment that are ready. */
-    public static int ready(Deployment deployment) {
-        Integer ready =
-                deployment.getStatus() == null ? null : deployment.getStatus().getReadyReplicas();
-        return ready == null ? 0 : ready;
     }
 }

@@ -1,13 +1,14 @@
 package io.jenkins.plugins.greyrelease.release.overview;
 
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.version.ImageKeys;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -67,14 +68,14 @@ public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<S
 
     /** Asks all clusters; never fails. */
     public static CompletableFuture<FleetVersions> of(Fleet fleet) {
-        return Asked.all(fleet, member -> Asked.list(member, Kind.DEPLOYMENT, Selector.EVERYTHING))
+        return Asked.all(fleet, member -> Asked.list(member, WorkloadStrategies.DEFAULT.kind(), Selector.EVERYTHING))
                 .thenApply(asked -> new FleetVersions(
                         apps(asked.answers()), List.copyOf(asked.answers().keySet()), asked.errors()));
     }
 
-    private static List<AppVersions> apps(Map<String, List<Deployment>> clusters) {
-        Map<AppKey, Map<String, Deployment>> apps = new TreeMap<>();
-        clusters.forEach((cluster, deployments) -> deployments.stream()
+    private static List<AppVersions> apps(Map<String, List<HasMetadata>> clusters) {
+        Map<AppKey, Map<String, HasMetadata>> apps = new TreeMap<>();
+        clusters.forEach((cluster, workloads) -> workloads.stream()
                 .filter(each -> !each.getMetadata().getNamespace().startsWith(SYSTEM))
                 .filter(each -> !Workloads.isCanary(each))
                 .forEach(each -> apps.computeIfAbsent(AppKey.of(each), none -> new LinkedHashMap<>())
@@ -84,15 +85,15 @@ public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<S
                 .toList();
     }
 
-    private static List<Version> versions(Map<String, Deployment> app) {
+    private static List<Version> versions(Map<String, HasMetadata> app) {
         Set<String> common = app.values().stream()
                 .map(each -> containers(each).stream().map(Container::getName).collect(Collectors.toSet()))
                 .reduce((one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet()))
                 .orElse(Set.of());
         Map<String, List<String>> images = new LinkedHashMap<>();
-        app.forEach((cluster, deployment) -> images.put(
+        app.forEach((cluster, workload) -> images.put(
                 cluster,
-                containers(deployment).stream()
+                containers(workload).stream()
                         .filter(each -> common.contains(each.getName()))
                         .map(Container::getImage)
                         .toList()));
@@ -113,7 +114,7 @@ public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<S
                 .toList();
     }
 
-    private static List<Container> containers(Deployment deployment) {
-        return deployment.getSpec().getTemplate().getSpec().getContainers();
+    private static List<Container> containers(HasMetadata workload) {
+        return WorkloadFields.template(workload).getSpec().getContainers();
     }
 }

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.release.overview;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.overview.ClusterProgress.Pods;
@@ -114,8 +115,8 @@ public record ReleaseOverview(
         return record.of(release).isEmpty() ? List.of() : record.clusters();
     }
 
-    private static List<String> images(Deployment deployment) {
-        return PodImages.of(deployment.getSpec().getTemplate());
+    private static List<String> images(HasMetadata workload) {
+        return PodImages.of(WorkloadFields.template(workload));
     }
 
     private static ClusterProgress progress(ClusterReading cluster, AppKey key, String release) {
@@ -128,7 +129,7 @@ public record ReleaseOverview(
     }
 
     private static ClusterProgress locked(ClusterReading cluster, AppReading app) {
-        Pods stable = new Pods(Workloads.replicas(app.stable()), AppReading.ready(app.stable()));
+        Pods stable = new Pods(Workloads.replicas(app.stable()), WorkloadFields.readyReplicas(app.stable()));
         // from the hand-over on, the app's own Deployment is the new version
         return new ClusterProgress(
                 cluster.cluster(),
@@ -142,7 +143,7 @@ public record ReleaseOverview(
                         .findFirst()
                         .orElse(0),
                 app.canary()
-                        .map(each -> new Pods(Workloads.replicas(each), AppReading.ready(each)))
+                        .map(each -> new Pods(Workloads.replicas(each), WorkloadFields.readyReplicas(each)))
                         .orElse(Pods.NONE),
                 stable,
                 Optional.of(WaitingFor.in(app)),

@@ -1,7 +1,8 @@
 package io.jenkins.plugins.greyrelease.release.overview;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.overview.Waiting.Reason;
@@ -50,9 +51,9 @@ final class WaitingFor {
 
     /** An edit shows in the cluster before the driver has noticed it, and also if nobody drives the release. */
     private Optional<Waiting> edited() {
-        Deployment stable = app.stable();
+        HasMetadata stable = app.stable();
         String known = Workloads.label(stable, ReleaseLabels.TEMPLATE);
-        if (known.isEmpty() || TemplateHash.is(known, stable.getSpec().getTemplate())) {
+        if (known.isEmpty() || TemplateHash.is(known, WorkloadFields.template(stable))) {
             return Optional.empty();
         }
         List<String> before = events.stream()
@@ -61,14 +62,13 @@ final class WaitingFor {
                 .filter(from -> !from.isEmpty())
                 .reduce((first, last) -> last)
                 .orElse(List.of());
-        List<String> now = new ArrayList<>(PodImages.of(stable.getSpec().getTemplate()));
+        List<String> now = new ArrayList<>(PodImages.of(WorkloadFields.template(stable)));
         now.removeAll(before);
         boolean image = !before.isEmpty() && !now.isEmpty();
         return Optional.of(new Waiting(
                 Reason.DECISION,
                 last(Kind.PAUSED).map(RecordedEvent::at),
-                "somebody changed " + (image ? "the image" : "the pod template") + " of deployment/"
-                        + stable.getMetadata().getName()
+                "somebody changed " + (image ? "the image" : "the pod template") + " of " + Workloads.named(stable)
                         + (image ? " to " + String.join(", ", now) : "")
                         + ". Put it back to go on, or roll back"));
     }
@@ -81,7 +81,7 @@ final class WaitingFor {
     }
 
     private Waiting course() {
-        Deployment stable = app.stable();
+        HasMetadata stable = app.stable();
         ReleasePhase phase = ReleasePhase.of(Workloads.label(stable, ReleaseLabels.PHASE));
         if (phase == ReleasePhase.BACK
                 || phase == ReleasePhase.BACK_ALL
@@ -94,7 +94,7 @@ final class WaitingFor {
         if (phase == ReleasePhase.PROMOTE) {
             boolean begun = FinishStep.of(Workloads.label(stable, ReleaseLabels.STEP)) != FinishStep.NONE;
             return begun
-                    ? new Waiting(Reason.HANDOVER, since(Kind.HANDOVER), "hand-over to " + named(stable))
+                    ? new Waiting(Reason.HANDOVER, since(Kind.HANDOVER), "hand-over to " + Workloads.named(stable))
                     : new Waiting(Reason.PODS, since(Kind.PROMOTING), "promoted: all pods become new");
         }
         return forward();
@@ -180,9 +180,5 @@ final class WaitingFor {
 
     private boolean isAfter(RecordedEvent one, RecordedEvent other) {
         return events.lastIndexOf(one) > events.lastIndexOf(other);
-    }
-
-    private static String named(Deployment deployment) {
-        return "deployment/" + deployment.getMetadata().getName();
     }
 }

@@ -13,6 +13,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.template.ConfigReferences;
 import io.jenkins.plugins.greyrelease.release.template.ConfigSubPaths;
 import io.jenkins.plugins.greyrelease.release.template.ConfigVariables;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,13 +28,13 @@ import java.util.stream.Stream;
  * Whether the configuration that the new pods read is there, or can be written. Only ConfigMaps that releases made are
  * looked at. Reads and dry runs only.
  */
-final class ConfigCheck {
+public final class ConfigCheck {
     private final Cluster cluster;
     private final ReleaseSpec spec;
     private final String release;
 
     /** @param release id that a new release would have */
-    ConfigCheck(Cluster cluster, ReleaseSpec spec, String release) {
+    public ConfigCheck(Cluster cluster, ReleaseSpec spec, String release) {
         this.cluster = cluster;
         this.spec = spec;
         this.release = release;
@@ -53,7 +54,7 @@ final class ConfigCheck {
     }
 
     /** Each problem in a sentence. Fails with a {@link KubeException} if the cluster does not answer. */
-    CompletableFuture<List<String>> problems(PodTemplateSpec template) {
+    public CompletableFuture<List<String>> problems(PodTemplateSpec template) {
         Optional<ConfigMap> fresh = spec.change()
                 .config()
                 .map(each -> each.object(spec.namespace(), spec.app(), ReleaseLabels.ofConfig(spec.app(), release)));

@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.release.preflight.ReleaseStart.Result;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseSpecJson;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.Collection;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.release.ImageChange;
 import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,7 +24,7 @@ public final class ImageChanges {
     }
 
     /** Images of another repository than before, or without a tag, in the same form. */
-    static List<String> fromElsewhere(Collection<RolloutContext> places) {
+    public static List<String> fromElsewhere(Collection<RolloutContext> places) {
         return lines(places, ImageChanges::fromElsewhere);
     }
 

@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.preflight;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseOrigin;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.template.RequestedTemplate;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -34,14 +35,14 @@ public final class OtherRelease {
 
     private final Cluster cluster;
     private final ReleaseSpec asked;
-    private final Deployment stable;
+    private final HasMetadata stable;
     private final Instant now;
 
     /**
      * @param asked the release that wants to begin, as it is in this cluster
      * @param stable with the other's labels
      */
-    public OtherRelease(Cluster cluster, ReleaseSpec asked, Deployment stable, Instant now) {
+    public OtherRelease(Cluster cluster, ReleaseSpec asked, HasMetadata stable, Instant now) {
         this.cluster = cluster;
         this.asked = asked;
         this.stable = stable;

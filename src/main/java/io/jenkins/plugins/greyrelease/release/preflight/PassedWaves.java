@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.release.preflight;
 
 import io.jenkins.plugins.greyrelease.plan.Wave;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import java.util.List;
 
 /**

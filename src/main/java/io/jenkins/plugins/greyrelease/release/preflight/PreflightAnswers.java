@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.preflight;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.plan.PlanRequest;
@@ -8,7 +8,6 @@ import io.jenkins.plugins.greyrelease.release.Release.Command;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.OnFailure;
-import io.jenkins.plugins.greyrelease.release.preflight.PreflightResult.InProgress;
 import io.jenkins.plugins.greyrelease.release.preflight.ReleaseStart.Result;
 import io.jenkins.plugins.greyrelease.release.state.CommandLabel;
 import io.jenkins.plugins.greyrelease.release.state.ExcludedCluster;
@@ -16,6 +15,8 @@ import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Message;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightResult.InProgress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,14 +125,14 @@ public final class PreflightAnswers {
 
     private Optional<Message> goesBack() {
         Stream<Message> begun = underWay.stream()
-                .filter(each -> RolloutRecovery.goesBack(each.stable()))
+                .filter(each -> Workloads.rollsBackEverywhere(each.stable()))
                 .map(each -> Message.plain("it was rolling back already when this run began"));
         return Stream.concat(begun, underWay.stream().flatMap(each -> ordered(each.stable(), spec).stream()))
                 .findFirst();
     }
 
     /** A command to roll back that no process has carried out yet. */
-    public static Optional<Message> ordered(Deployment stable, ReleaseSpec spec) {
+    public static Optional<Message> ordered(HasMetadata stable, ReleaseSpec spec) {
         return CommandLabel.read(Workloads.label(stable, ReleaseLabels.ASKED))
                 .filter(order -> order.command() == Command.ROLL_BACK_NOW
                         || order.command() == Command.ABORT && spec.failures().onAbort() == OnFailure.ROLLBACK)

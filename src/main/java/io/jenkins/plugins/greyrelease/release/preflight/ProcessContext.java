@@ -4,7 +4,9 @@ import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.informer.Informers;
+import io.jenkins.plugins.greyrelease.release.template.ImageSources;
 import io.jenkins.plugins.greyrelease.release.traffic.TrafficBackends;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.ProcessProof;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
@@ -18,6 +20,7 @@ import java.util.function.Supplier;
  * @param extensions what is installed
  * @param holder identifies this process in Leases: controller URL, run, and a nonce
  * @param proof lets the next process on this machine take Leases over at once
+ * @param strategy releases the apps' workloads
  */
 public record ProcessContext(
         Supplier<Fleet> fleets,
@@ -27,7 +30,8 @@ public record ProcessContext(
         Informers informers,
         Extensions extensions,
         String holder,
-        ProcessProof proof) {
+        ProcessProof proof,
+        WorkloadStrategy strategy) {
     public Fleet fleet() {
         return fleets.get();
     }

@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.jenkins.plugins.greyrelease.kube.QuotaRoom;
 import io.jenkins.plugins.greyrelease.plan.Problems;
-import io.jenkins.plugins.greyrelease.release.preflight.PreflightResult.Limits;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightResult.Limits;
 import java.util.List;
 
 /** Checks whether the namespace's quotas allow the extra pods of a release. */
-final class QuotaCheck {
+public final class QuotaCheck {
     private QuotaCheck() {}
 
     /**
@@ -16,7 +16,7 @@ final class QuotaCheck {
      *
      * <p>Example: 2 pods left of {@code pods: 12}, ten desired, maxSurge 3: one pod is missing.
      */
-    static void check(List<ResourceQuota> quotas, PodTemplateSpec template, Limits limits, Problems problems) {
+    public static void check(List<ResourceQuota> quotas, PodTemplateSpec template, Limits limits, Problems problems) {
         int extra = limits.surge()
                 ? limits.desired()
                 : Math.min(limits.surgeLimits().surge(limits.desired()), Math.max(limits.desired(), 1));

@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.template.TemplateLines;
 import io.jenkins.plugins.greyrelease.release.template.UnappliedFields;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import java.util.ArrayList;
 import java.util.Collection;

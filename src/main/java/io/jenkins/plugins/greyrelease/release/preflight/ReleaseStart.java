@@ -17,6 +17,10 @@ import io.jenkins.plugins.greyrelease.release.state.ExcludedCluster;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
+import io.jenkins.plugins.greyrelease.release.template.ImageSources;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.ArrayList;
@@ -132,7 +136,7 @@ public final class ReleaseStart {
             return CompletableFuture.completedFuture(new Result.Refused(problems));
         }
         return spec.change() instanceof Change.Earlier back && back.version().isEmpty()
-                ? new RollbackTargetSearch(clusters.values(), spec, back)
+                ? new RollbackTargetSearch(engine.strategy(), clusters.values(), spec, back)
                         .find()
                         .thenCompose(found -> preflight(clusters, absent, found))
                 : preflight(clusters, absent);
@@ -161,7 +165,7 @@ public final class ReleaseStart {
     }
 
     private CompletableFuture<PreflightResult> check(FleetMember cluster) {
-        return new Preflight(cluster, spec, newId, supply, engine.traffic()).check();
+        return engine.strategy().preflight(cluster, spec, newId, supply, engine.traffic());
     }
 
     /**
@@ -229,22 +233,23 @@ public final class ReleaseStart {
 
     private CompletableFuture<RolloutContext> place(
             FleetMember member, PreflightResult answer, Optional<String> attached) {
-        RolloutRecovery resumption = new RolloutRecovery(member, supply.in(member.spec(), spec));
+        WorkloadStrategy strategy = engine.strategy();
+        ReleaseSpec here = supply.in(member.spec(), spec);
         if (answer instanceof PreflightResult.InProgress busy) {
-            return resumption.underWay(busy.stable());
+            return strategy.inProgress(member, here, busy.stable());
         }
         if (answer instanceof PreflightResult.Done done) {
             return attached.isEmpty()
-                    ? resumption.ended(done.stable(), false)
+                    ? strategy.ended(member, here, done.stable(), false)
                     : ReleaseRecord.mentions(member.cluster(), spec, attached.get())
-                            .thenCompose(ours -> resumption.ended(done.stable(), ours));
+                            .thenCompose(ours -> strategy.ended(member, here, done.stable(), ours));
         }
         if (answer instanceof PreflightResult.NoAnswer none) {
             return CompletableFuture.completedFuture(
                     RolloutContext.silent(member, spec, none.cause().getMessage()));
         }
         RolloutContext place = answer instanceof PreflightResult.Refused no
-                ? RolloutContext.refused(member, spec, no)
+                ? RolloutContext.refused(strategy, member, spec, no)
                 : RolloutContext.ready(member, spec, (PreflightResult.Ready) answer);
         return CompletableFuture.completedFuture(place);
     }

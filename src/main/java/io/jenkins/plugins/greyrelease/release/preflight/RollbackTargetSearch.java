@@ -1,27 +1,24 @@
 package io.jenkins.plugins.greyrelease.release.preflight;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
-import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
-import io.jenkins.plugins.greyrelease.kube.Listing;
-import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.RollbackTarget;
-import io.jenkins.plugins.greyrelease.release.snapshot.PreflightObjects;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.version.RecordedRollbacks;
 import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
 import io.jenkins.plugins.greyrelease.release.version.RollbackTargetChoice;
 import io.jenkins.plugins.greyrelease.release.version.RollbackTargetChoice.Choice;
+import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.Collection;
 import java.util.List;
@@ -35,11 +32,14 @@ import java.util.stream.Stream;
  * rollback if it is under way already, otherwise a new choice ({@link RollbackTargetChoice}). Reads only.
  */
 final class RollbackTargetSearch {
+    private final WorkloadStrategy strategy;
     private final Collection<FleetMember> clusters;
     private final ReleaseSpec asked;
     private final Change.Earlier change;
 
-    RollbackTargetSearch(Collection<FleetMember> clusters, ReleaseSpec asked, Change.Earlier change) {
+    RollbackTargetSearch(
+            WorkloadStrategy strategy, Collection<FleetMember> clusters, ReleaseSpec asked, Change.Earlier change) {
+        this.strategy = strategy;
         this.clusters = clusters;
         this.asked = asked;
         this.change = change;
@@ -67,15 +67,15 @@ final class RollbackTargetSearch {
     /**
      * The answer of one cluster.
      *
-     * @param stable empty: there is no such Deployment
-     * @param sets ReplicaSets of the app and its canaries
+     * @param stable empty: there is no such workload
+     * @param revisions those of the app and its canaries
      * @param events the record's lines
      * @param request the specification of the release under way, if the record has it
      */
     private record Answer(
             String cluster,
-            Optional<Deployment> stable,
-            List<ReplicaSet> sets,
+            Optional<HasMetadata> stable,
+            List<WorkloadRevision> revisions,
             String events,
             Optional<ReleaseSpec> request,
             Optional<KubeException> failure) {
@@ -92,7 +92,7 @@ final class RollbackTargetSearch {
 
     private CompletableFuture<Answer> ask(FleetMember member) {
         Cluster cluster = member.cluster();
-        return KubeCalls.find(cluster, Kind.DEPLOYMENT, asked.namespace(), asked.app())
+        return strategy.find(cluster, asked.namespace(), asked.app())
                 .thenCompose(stable -> stable.isEmpty()
                         ? CompletableFuture.completedFuture(
                                 new Answer(member.name(), stable, List.of(), "", Optional.empty(), Optional.empty()))
@@ -106,19 +106,17 @@ final class RollbackTargetSearch {
                         Optional.of(KubeCalls.cause(member.name(), "read the history of " + asked.app(), failure))));
     }
 
-    private CompletableFuture<Answer> read(FleetMember member, Deployment stable) {
+    private CompletableFuture<Answer> read(FleetMember member, HasMetadata stable) {
         Cluster cluster = member.cluster();
         String namespace = asked.namespace();
-        return cluster.list(Kind.REPLICA_SET, namespace, Selector.EVERYTHING)
-                .thenApply(Listing::items)
+        return strategy.revisions(cluster, namespace)
                 .thenCombine(
                         ReleaseRecord.events(cluster, namespace, asked.app()),
-                        (sets, events) -> new Answer(
+                        (revisions, events) -> new Answer(
                                 member.name(),
                                 Optional.of(stable),
-                                sets.stream()
-                                        .filter(set ->
-                                                set.getMetadata().getName().startsWith(asked.app() + "-"))
+                                revisions.stream()
+                                        .filter(revision -> revision.name().startsWith(asked.app() + "-"))
                                         .toList(),
                                 events,
                                 Optional.empty(),
@@ -129,7 +127,7 @@ final class RollbackTargetSearch {
                         (answer, request) -> new Answer(
                                 answer.cluster(),
                                 answer.stable(),
-                                answer.sets(),
+                                answer.revisions(),
                                 answer.events(),
                                 request,
                                 Optional.empty()));
@@ -166,7 +164,7 @@ final class RollbackTargetSearch {
                         .map(each -> RevisionHistory.of(
                                 each.cluster(),
                                 each.stable().orElseThrow(),
-                                PreflightObjects.owned(each.stable().orElseThrow(), each.sets())))
+                                WorkloadRevision.ownedBy(each.stable().orElseThrow(), each.revisions())))
                         .toList(),
                 new RecordedRollbacks(answers.stream().collect(Collectors.toMap(Answer::cluster, Answer::events))));
         return choice instanceof Choice.Go go
@@ -185,8 +183,8 @@ final class RollbackTargetSearch {
                 .map(ReleaseSpec::change)
                 .flatMap(each -> each instanceof Change.Earlier back ? back.version().stream() : Stream.empty());
         Stream<RollbackTarget> seen = answers.stream()
-                .flatMap(answer -> answer.sets().stream())
-                .map(set -> PodImages.of(set.getSpec().getTemplate()))
+                .flatMap(answer -> answer.revisions().stream())
+                .map(revision -> PodImages.of(revision.template()))
                 .flatMap(images ->
                         Stream.concat(Stream.of(images), images.stream().map(List::of)))
                 .distinct()

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,7 +48,7 @@ public final class TemplateChanges {
     }
 
     /** A line for each part that differs: images first, above all that of the app's own container, then by name. */
-    static List<String> of(String app, PodTemplateSpec before, PodTemplateSpec after) {
+    public static List<String> of(String app, PodTemplateSpec before, PodTemplateSpec after) {
         List<String> lines = new ArrayList<>();
         compare("", Json.valueToTree(before), Json.valueToTree(after), lines);
         List<String> images = new ArrayList<>(Stream.concat(

@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.release.traffic.Track;
 import io.jenkins.plugins.greyrelease.release.traffic.TrafficBackends;
 import io.jenkins.plugins.greyrelease.release.traffic.TrafficRoute;
 import io.jenkins.plugins.greyrelease.release.traffic.UndividedRoutes;
+import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -109,9 +110,9 @@ final class TrafficCheck {
                 own -> FollowedWithin.problem(own, "service/" + name(own)).ifPresent(problems::add));
         for (Service own : services()) {
             String generated = seen.names().of(name(own), Track.STABLE);
-            if (generated.length() > PreflightRules.LONGEST_NAME) {
+            if (generated.length() > NamePatterns.LONGEST_LABEL) {
                 problems.add("traffic needs a Service " + generated + ", whose name is longer than "
-                        + PreflightRules.LONGEST_NAME + " characters; give service/" + name(own) + " a shorter name");
+                        + NamePatterns.LONGEST_LABEL + " characters; give service/" + name(own) + " a shorter name");
             }
             problems.addAll(uncopiedPolicies(own));
         }

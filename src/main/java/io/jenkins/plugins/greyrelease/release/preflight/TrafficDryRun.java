@@ -58,7 +58,7 @@ final class TrafficDryRun {
                 .map(wanted -> cluster.update(route.kind(), route.object(), wanted, WriteOptions.DRY_RUN)
                         .handle((stored, failure) -> failure == null
                                 ? changed(found.backend().read(stored, names), division)
-                                : DryRunWrites.refused(
+                                : DryRuns.refused(
                                         cluster, "store " + route.name() + " as the release would write it", failure)))
                 .orElseGet(() -> CompletableFuture.completedFuture(List.of()));
     }
@@ -86,7 +86,6 @@ final class TrafficDryRun {
 
     private <T extends HasMetadata> CompletableFuture<List<String>> create(Kind<T> kind, T object, String what) {
         return cluster.create(kind, object, WriteOptions.DRY_RUN)
-                .handle((stored, failure) ->
-                        failure == null ? List.of() : DryRunWrites.refused(cluster, what, failure));
+                .handle((stored, failure) -> failure == null ? List.of() : DryRuns.refused(cluster, what, failure));
     }
 }

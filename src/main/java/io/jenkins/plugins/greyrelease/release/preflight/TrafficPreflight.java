@@ -2,6 +2,8 @@ package io.jenkins.plugins.greyrelease.release.preflight;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -13,13 +15,13 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppObjects;
 import io.jenkins.plugins.greyrelease.release.snapshot.PolicyReader;
-import io.jenkins.plugins.greyrelease.release.snapshot.PreflightObjects;
-import io.jenkins.plugins.greyrelease.release.snapshot.PreflightReader;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.traffic.AppRoutes;
 import io.jenkins.plugins.greyrelease.release.traffic.AppServices;
 import io.jenkins.plugins.greyrelease.release.traffic.Division;
+import io.jenkins.plugins.greyrelease.release.traffic.FoundRoute;
 import io.jenkins.plugins.greyrelease.release.traffic.Neighbour;
+import io.jenkins.plugins.greyrelease.release.traffic.TrafficBackend;
 import io.jenkins.plugins.greyrelease.release.traffic.TrafficBackends;
 import io.jenkins.plugins.greyrelease.release.traffic.TrafficObjects;
 import io.jenkins.plugins.greyrelease.release.traffic.TrafficRoute;
@@ -29,11 +31,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The part of preflight for a release that sets routes or switches Services. It only reads and sends dry runs. */
-final class TrafficPreflight {
+public final class TrafficPreflight {
     /** Kinds that can lead to a Service and that no release can divide. */
     private static final List<Kind<GenericKubernetesResource>> UNSUPPORTED =
             List.of(Kind.INGRESS, Kind.TCP_ROUTE, Kind.TLS_ROUTE);
@@ -46,7 +49,7 @@ final class TrafficPreflight {
     private final String release;
     private final TrafficBackends backends;
 
-    TrafficPreflight(Cluster cluster, ReleaseSpec spec, String release, TrafficBackends backends) {
+    public TrafficPreflight(Cluster cluster, ReleaseSpec spec, String release, TrafficBackends backends) {
         this.cluster = cluster;
         this.spec = spec;
         this.release = release;
@@ -54,42 +57,63 @@ final class TrafficPreflight {
     }
 
     /** @param routes the routes and Services that the release would change, such as {@code HTTPRoute/cart} */
-    record Findings(List<String> routes, List<String> problems, List<String> warnings) {
+    public record Findings(List<String> routes, List<String> problems, List<String> warnings) {
         static final Findings NONE = new Findings(List.of(), List.of(), List.of());
 
-        Findings {
+        public Findings {
             routes = List.copyOf(routes);
             problems = List.copyOf(problems);
             warnings = List.copyOf(warnings);
         }
     }
 
-    /** Fails with a {@link KubeException} if the cluster does not respond. */
-    CompletableFuture<Findings> check(PreflightObjects facts) {
+    /**
+     * Fails with a {@link KubeException} if the cluster does not respond.
+     *
+     * @param inNamespace all Services of the app's namespace
+     * @param running the app's current pod template
+     * @param others finds the other workloads, given the pods that the app's Services select
+     */
+    public CompletableFuture<Findings> check(
+            List<Service> inNamespace, PodTemplateSpec running, Function<List<Pod>, List<Neighbour>> others) {
         if (!spec.traffic().setsRoutes()) {
             return CompletableFuture.completedFuture(Findings.NONE);
         }
         AppServices services = new AppServices(
                 release,
-                facts.services().stream().filter(AppObjects::reachesPods).toList(),
-                AppObjects.podLabels(facts.stable().getSpec().getTemplate()),
+                inNamespace.stream().filter(AppObjects::reachesPods).toList(),
+                AppObjects.podLabels(running),
                 Map.of());
-        var routes = new PreflightReader(cluster, spec.namespace())
-                .routes(backends.of(spec.traffic().routes()));
+        var routes = routes(backends.of(spec.traffic().routes()));
         var policies = PolicyReader.read(cluster, spec.namespace());
         var pods = Futures.all(services.own().stream()
                 .map(own -> cluster.list(
                         Kind.POD, spec.namespace(), Selector.of(own.getSpec().getSelector())))
                 .toList());
         return CompletableFuture.allOf(routes, policies, pods).thenCompose(all -> {
-            List<Neighbour> neighbours = Neighbour.among(
-                    facts.replicaSets(),
-                    pods.join().stream().flatMap(each -> each.items().stream()).toList(),
-                    List.of(spec.app()));
+            List<Neighbour> neighbours = others.apply(
+                    pods.join().stream().flatMap(each -> each.items().stream()).toList());
             AppRoutes seen = AppRoutes.of(
                     new TrafficObjects(routes.join(), policies.join().policies(), neighbours), services, Map.of());
             return findings(seen, new TrafficCheck(seen, policies.join(), spec.traffic()), policies.join());
         });
+    }
+
+    /** All objects of the namespace that these backends can read. */
+    private CompletableFuture<List<FoundRoute<?>>> routes(List<TrafficBackend<?>> wanted) {
+        CompletableFuture<List<FoundRoute<?>>> all = CompletableFuture.completedFuture(List.of());
+        for (TrafficBackend<?> backend : wanted) {
+            all = all.thenCombine(routes(backend), (some, more) -> Stream.concat(some.stream(), more.stream())
+                    .toList());
+        }
+        return all;
+    }
+
+    private <T extends HasMetadata> CompletableFuture<List<FoundRoute<?>>> routes(TrafficBackend<T> backend) {
+        return KubeCalls.listIfServed(cluster, backend.kind(), spec.namespace(), backend.selector())
+                .thenApply(objects -> objects.stream()
+                        .<FoundRoute<?>>map(object -> new FoundRoute<>(backend, object))
+                        .toList());
     }
 
     private CompletableFuture<Findings> findings(AppRoutes seen, TrafficCheck check, PolicyReader.Result policies) {

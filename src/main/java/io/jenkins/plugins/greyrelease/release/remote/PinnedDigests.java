@@ -1,17 +1,17 @@
 package io.jenkins.plugins.greyrelease.release.remote;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
-import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
-import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,8 @@ public final class PinnedDigests {
 
     private static CompletableFuture<Shown> show(Cluster cluster, ReleaseSpec asked) {
         String namespace = asked.namespace();
-        return KubeCalls.find(cluster, Kind.DEPLOYMENT, namespace, asked.app())
+        return WorkloadStrategies.DEFAULT
+                .find(cluster, namespace, asked.app())
                 .thenCompose(stable -> stable.isEmpty()
                         ? CompletableFuture.completedFuture(Shown.NOTHING)
                         : show(cluster, asked, stable.get()))
@@ -82,19 +83,19 @@ public final class PinnedDigests {
                 .exceptionally(failure -> Shown.NOTHING);
     }
 
-    private static CompletableFuture<Shown> show(Cluster cluster, ReleaseSpec asked, Deployment stable) {
+    private static CompletableFuture<Shown> show(Cluster cluster, ReleaseSpec asked, HasMetadata stable) {
         String release = Workloads.label(stable, ReleaseLabels.RELEASE);
         List<List<String>> images = new ArrayList<>();
-        images.add(PodImages.of(stable.getSpec().getTemplate()));
+        images.add(PodImages.of(WorkloadFields.template(stable)));
         if (release.isEmpty()) {
             return CompletableFuture.completedFuture(new Shown("", images));
         }
         String plan = Workloads.label(stable, ReleaseLabels.PLAN);
-        return KubeCalls.find(cluster, Kind.DEPLOYMENT, asked.namespace(), asked.app() + "-" + release)
+        return WorkloadStrategies.DEFAULT
+                .find(cluster, asked.namespace(), asked.app() + "-" + release)
                 .thenCombine(
                         ReleaseRecord.request(cluster, asked.namespace(), asked.app(), plan), (canary, request) -> {
-                            canary.ifPresent(each ->
-                                    images.add(0, PodImages.of(each.getSpec().getTemplate())));
+                            canary.ifPresent(each -> images.add(0, PodImages.of(WorkloadFields.template(each))));
                             request.ifPresent(each -> images.add(each.change().images()));
                             return new Shown(plan, images);
                         });

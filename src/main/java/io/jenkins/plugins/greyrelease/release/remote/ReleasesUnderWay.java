@@ -1,7 +1,7 @@
 package io.jenkins.plugins.greyrelease.release.remote;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -17,6 +17,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseSpecJson;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -31,7 +32,7 @@ import java.util.regex.Pattern;
 /**
  * The releases of an app that are under way, read from the clusters.
  *
- * @param locked clusters whose Deployment carries a release, in the fleet's order
+ * @param locked clusters whose workload carries a release, in the fleet's order
  * @param driven clusters in which the release has ended while it goes on elsewhere: commands reach the driving process
  *     there too
  * @param missed clusters with labels of a release that went on or ended without them
@@ -152,7 +153,7 @@ public record ReleasesUnderWay(
      */
     private record Answer(
             FleetMember member,
-            Optional<Deployment> stable,
+            Optional<HasMetadata> stable,
             Optional<ConfigMap> record,
             String holder,
             Optional<KubeException> failure) {
@@ -193,7 +194,14 @@ public record ReleasesUnderWay(
 
     private static Answer late(FleetMember member, String app) {
         String why = "no answer within " + SOON.toSeconds() + " s";
-        return failed(member, new KubeException(member.name(), "read deployment/" + app, Reason.TIMEOUT, 0, why));
+        return failed(
+                member,
+                new KubeException(
+                        member.name(),
+                        "read " + WorkloadStrategies.DEFAULT.kind().named(app),
+                        Reason.TIMEOUT,
+                        0,
+                        why));
     }
 
     private static Answer failed(FleetMember member, KubeException cause) {
@@ -208,11 +216,16 @@ public record ReleasesUnderWay(
                 .thenApply(lease -> lease.map(Lease::getSpec)
                         .map(spec -> spec.getHolderIdentity())
                         .orElse(""));
-        return KubeCalls.find(cluster, Kind.DEPLOYMENT, namespace, app)
+        return WorkloadStrategies.DEFAULT
+                .find(cluster, namespace, app)
                 .thenCompose(stable -> record.thenCombine(
                         holder, (found, who) -> new Answer(member, stable, found, who, Optional.empty())))
-                .exceptionally(
-                        failure -> failed(member, KubeCalls.cause(member.name(), "read deployment/" + app, failure)));
+                .exceptionally(failure -> failed(
+                        member,
+                        KubeCalls.cause(
+                                member.name(),
+                                "read " + WorkloadStrategies.DEFAULT.kind().named(app),
+                                failure)));
     }
 
     private static ReleasesUnderWay sorted(List<Answer> answers) {

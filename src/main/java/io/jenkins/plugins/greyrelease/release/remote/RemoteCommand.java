@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.remote;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -10,7 +10,7 @@ import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.kube.informer.ObjectKeys;
 import io.jenkins.plugins.greyrelease.kube.informer.Reflector;
 import io.jenkins.plugins.greyrelease.release.Release.Command;
-import io.jenkins.plugins.greyrelease.release.action.DeploymentEdit;
+import io.jenkins.plugins.greyrelease.release.action.WorkloadEdit;
 import io.jenkins.plugins.greyrelease.release.cluster.LeaseKeeper;
 import io.jenkins.plugins.greyrelease.release.state.ClusterExclusion;
 import io.jenkins.plugins.greyrelease.release.state.CommandAnswer;
@@ -21,6 +21,7 @@ import io.jenkins.plugins.greyrelease.release.state.RecordLines;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.ProcessProof;
 import io.jenkins.plugins.greyrelease.runtime.Retry;
@@ -34,7 +35,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Gives a command to a release that another process drives: writes a {@link CommandLabel} on one of its stable
- * Deployments and watches the result. The driving process removes the label again. If the Lease does not change for its
+ * workloads and watches the result. The driving process removes the label again. If the Lease does not change for its
  * whole duration, no process drives the release; then the label stays, and the next process, for example this one,
  * carries the command out.
  *
@@ -42,7 +43,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class RemoteCommand {
     /**
-     * How long to wait for the driving process. It sees each change of the Deployment, but may have to read live or to
+     * How long to wait for the driving process. It sees each change of the workload, but may have to read live or to
      * wait for its own write first.
      */
     private static final Duration PATIENCE = Duration.ofSeconds(75);
@@ -51,6 +52,7 @@ public final class RemoteCommand {
     private static final Duration LOOK = Duration.ofSeconds(3);
     private static final int TRIES = 10;
 
+    private final Kind<HasMetadata> kind = WorkloadStrategies.DEFAULT.kind();
     private final Cluster cluster;
     private final String namespace;
     private final String app;
@@ -61,7 +63,7 @@ public final class RemoteCommand {
     private final Scheduler scheduler;
     private final SerialExecutor serial;
     private final Retry retry;
-    private final Reflector<Deployment> deployments;
+    private final Reflector<HasMetadata> workloads;
     private final Runnable news = this::news;
     private final CompletableFuture<Answer> answer = new CompletableFuture<>();
     private volatile ProcessProof proof = ProcessProof.NONE;
@@ -90,7 +92,7 @@ public final class RemoteCommand {
         this.serial = new SerialExecutor(scheduler, answer::completeExceptionally);
         this.retry =
                 new Retry(scheduler, TRIES, AGAIN, failure -> failure instanceof KubeException kube && kube.passing());
-        this.deployments = new Reflector<>(cluster, Kind.DEPLOYMENT, namespace, scheduler, ids);
+        this.workloads = new Reflector<>(cluster, kind, namespace, scheduler, ids);
     }
 
     /**
@@ -155,15 +157,15 @@ public final class RemoteCommand {
                         KubeCalls.cause(cluster.name(), "note which clusters are left out", failure));
             }
         }));
-        return answer.whenComplete((done, failure) -> deployments.close());
+        return answer.whenComplete((done, failure) -> workloads.close());
     }
 
     private void write() {
-        retry.call(() -> cluster.get(Kind.DEPLOYMENT, namespace, app)
+        retry.call(() -> cluster.get(kind, namespace, app)
                         .thenCompose(stable -> held(stable)
-                                ? cluster.update(Kind.DEPLOYMENT, stable, asking(stable), WriteOptions.FOR_REAL)
+                                ? cluster.update(kind, stable, asking(stable), WriteOptions.FOR_REAL)
                                         .thenApply(Optional::of)
-                                : CompletableFuture.completedFuture(Optional.<Deployment>empty())))
+                                : CompletableFuture.completedFuture(Optional.<HasMetadata>empty())))
                 .whenComplete((stable, failure) -> serial.execute(() -> {
                     if (failure != null) {
                         answer.completeExceptionally(
@@ -176,23 +178,22 @@ public final class RemoteCommand {
                 }));
     }
 
-    private Deployment asking(Deployment stable) {
-        return DeploymentEdit.of(stable)
+    private HasMetadata asking(HasMetadata stable) {
+        return new WorkloadEdit(kind, stable)
                 .label(ReleaseLabels.ASKED, order.label())
-                .write("")
-                .object();
+                .edited();
     }
 
-    private boolean held(Deployment stable) {
+    private boolean held(HasMetadata stable) {
         return (ended ? "" : release).equals(Workloads.label(stable, ReleaseLabels.RELEASE));
     }
 
-    private void watch(Deployment stable) {
+    private void watch(HasMetadata stable) {
         written = true;
-        deployments.listen(List.of(ObjectKeys.name(app)), news);
-        deployments.listenState(news);
-        deployments.start();
-        deployments.written(stable);
+        workloads.listen(List.of(ObjectKeys.name(app)), news);
+        workloads.listenState(news);
+        workloads.start();
+        workloads.written(stable);
         lease("");
         said();
         scheduler.after(PATIENCE, () -> serial.execute(this::takeBack));
@@ -202,11 +203,11 @@ public final class RemoteCommand {
         serial.execute(() -> {
             // while this process removes the label itself, the result of that write says whether the other one was
             // first
-            if (over || !written || takesBack || !deployments.synced()) {
+            if (over || !written || takesBack || !workloads.synced()) {
                 return;
             }
             // a cluster in which the release ends loses all its labels, this one too
-            boolean stands = deployments
+            boolean stands = workloads
                     .get(app)
                     .filter(stable -> order.label().equals(Workloads.label(stable, ReleaseLabels.ASKED)))
                     .isPresent();
@@ -217,7 +218,7 @@ public final class RemoteCommand {
     }
 
     /**
-     * Looks for the answer in the record: if a webhook blocks writes to the Deployment, the driving process cannot
+     * Looks for the answer in the record: if a webhook blocks writes to the workload, the driving process cannot
      * remove the label but may still answer there.
      */
     private void said() {
@@ -296,16 +297,13 @@ public final class RemoteCommand {
 
     /** Removes the label if it is ours, and returns whether it was. */
     private CompletableFuture<Boolean> erase() {
-        return cluster.get(Kind.DEPLOYMENT, namespace, app).thenCompose(stable -> {
+        return cluster.get(kind, namespace, app).thenCompose(stable -> {
             if (!order.label().equals(Workloads.label(stable, ReleaseLabels.ASKED))) {
                 return CompletableFuture.completedFuture(false);
             }
-            Deployment without = DeploymentEdit.of(stable)
-                    .without(ReleaseLabels.ASKED)
-                    .write("")
-                    .object();
-            return cluster.update(Kind.DEPLOYMENT, stable, without, WriteOptions.FOR_REAL)
-                    .thenApply(done -> true);
+            HasMetadata without =
+                    new WorkloadEdit(kind, stable).without(ReleaseLabels.ASKED).edited();
+            return cluster.update(kind, stable, without, WriteOptions.FOR_REAL).thenApply(done -> true);
         });
     }
 

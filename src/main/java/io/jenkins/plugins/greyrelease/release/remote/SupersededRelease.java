@@ -2,12 +2,13 @@ package io.jenkins.plugins.greyrelease.release.remote;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.BatchSize;
 import io.jenkins.plugins.greyrelease.plan.Plan;
 import io.jenkins.plugins.greyrelease.plan.Spread;
@@ -26,8 +27,6 @@ import io.jenkins.plugins.greyrelease.release.decide.WaveGroup;
 import io.jenkins.plugins.greyrelease.release.preflight.PreflightAnswers;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.preflight.ReleaseStart;
-import io.jenkins.plugins.greyrelease.release.preflight.RolloutContext;
-import io.jenkins.plugins.greyrelease.release.preflight.RolloutRecovery;
 import io.jenkins.plugins.greyrelease.release.state.ExcludedCluster;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
@@ -35,6 +34,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseSpecJson;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
@@ -101,7 +101,7 @@ public final class SupersededRelease {
     }
 
     /** One cluster's answer; neither: it does not have the app. */
-    private record Answer(FleetMember member, Optional<Deployment> stable, Optional<KubeException> failure) {
+    private record Answer(FleetMember member, Optional<HasMetadata> stable, Optional<KubeException> failure) {
 
         String problem() {
             return failure.map(KubeException::getMessage).orElse("");
@@ -126,7 +126,8 @@ public final class SupersededRelease {
 
     private CompletableFuture<Answer> ask(FleetMember member) {
         Cluster cluster = member.cluster();
-        return KubeCalls.find(cluster, Kind.DEPLOYMENT, newer.namespace(), newer.app())
+        return engine.strategy()
+                .find(cluster, newer.namespace(), newer.app())
                 .handle((stable, failure) -> failure == null
                         ? new Answer(member, stable, Optional.empty())
                         : new Answer(
@@ -163,11 +164,13 @@ public final class SupersededRelease {
                 answers.stream().filter(each -> each.stable().isPresent()).toList();
         List<Answer> locked =
                 app.stream().filter(each -> each.release().equals(release)).toList();
-        Deployment stable = locked.get(0).stable().orElseThrow();
+        HasMetadata stable = locked.get(0).stable().orElseThrow();
         CompletableFuture<List<RolloutContext>> begun = all(locked.stream()
-                .map(each -> new RolloutRecovery(
-                                each.member(), asked(List.of(each.member().name())))
-                        .underWay(each.stable().orElseThrow())
+                .map(each -> engine.strategy()
+                        .inProgress(
+                                each.member(),
+                                asked(List.of(each.member().name())),
+                                each.stable().orElseThrow())
                         .thenApply(Optional::of))
                 .toList());
         return begun.thenCompose(held -> ended(release, app, held).thenCombine(records(locked), (ended, records) -> {
@@ -220,11 +223,11 @@ public final class SupersededRelease {
                 .toList());
     }
 
-    /** Whether this Deployment has the images that the release brings, from whatever registry. */
-    private static boolean runs(Deployment stable, List<RolloutContext> held) {
+    /** Whether this workload has the images that the release brings, from whatever registry. */
+    private static boolean runs(HasMetadata stable, List<RolloutContext> held) {
         return held.stream()
                 .flatMap(place -> place.fresh().stream())
-                .anyMatch(fresh -> PodImages.same(fresh, stable.getSpec().getTemplate()));
+                .anyMatch(fresh -> PodImages.same(fresh, WorkloadFields.template(stable)));
     }
 
     private static List<String> images(PodTemplateSpec template) {
@@ -240,10 +243,12 @@ public final class SupersededRelease {
     private CompletableFuture<Optional<RolloutContext>> ended(Answer answer, String release) {
         return ReleaseRecord.mentions(answer.member().cluster(), newer, release)
                 .thenCompose(ours -> ours
-                        ? new RolloutRecovery(
+                        ? engine.strategy()
+                                .ended(
                                         answer.member(),
-                                        asked(List.of(answer.member().name())))
-                                .ended(answer.stable().orElseThrow(), true)
+                                        asked(List.of(answer.member().name())),
+                                        answer.stable().orElseThrow(),
+                                        true)
                                 .thenApply(Optional::of)
                         : CompletableFuture.completedFuture(Optional.empty()));
     }
@@ -254,7 +259,7 @@ public final class SupersededRelease {
     }
 
     private ReleaseStart.Result opened(
-            Deployment stable, List<RolloutContext> held, List<RolloutContext> others, List<ExcludedCluster> notes) {
+            HasMetadata stable, List<RolloutContext> held, List<RolloutContext> others, List<ExcludedCluster> notes) {
         Map<String, RolloutContext> places = new LinkedHashMap<>();
         for (String name : engine.fleet().names()) {
             Stream.concat(held.stream(), others.stream())

@@ -5,8 +5,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
@@ -17,17 +15,15 @@ import io.jenkins.plugins.greyrelease.kube.informer.ObjectKeys;
 import io.jenkins.plugins.greyrelease.kube.informer.Reflector;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
-import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.traffic.Neighbour;
 import io.jenkins.plugins.greyrelease.release.traffic.PreviewAddress;
 import io.jenkins.plugins.greyrelease.release.traffic.ServicePins;
+import io.jenkins.plugins.greyrelease.release.traffic.Track;
 import io.jenkins.plugins.greyrelease.release.traffic.TrafficBackends;
 import io.jenkins.plugins.greyrelease.release.traffic.TrafficObjects;
 import io.jenkins.plugins.greyrelease.release.traffic.VersionServices;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,30 +40,22 @@ import java.util.function.BiFunction;
  */
 public final class AppInformers implements AutoCloseable {
     static final String SERVICE_NAME = "kubernetes.io/service-name";
-    private static final List<Kind<?>> KINDS = List.of(
-            Kind.DEPLOYMENT,
-            Kind.REPLICA_SET,
-            Kind.POD,
-            Kind.SERVICE,
-            Kind.ENDPOINT_SLICE,
-            Kind.HPA,
-            Kind.SCALED_OBJECT);
-
+    private final WorkloadModel model;
     private final Cluster cluster;
     private final Informers informers;
     private final RolloutTerms terms;
     private final LabelSelector selector;
     private final Runnable news;
     private final Set<String> heard = new TreeSet<>();
-    /** All labels that the app's selector names; the caches index pods and ReplicaSets by them. */
+    /** All labels that the app's selector names; the caches index pods and revisions by them. */
     private final List<String> selected;
 
     private final List<String> selectedParked;
     private final List<String> ofTemplate;
     private final List<String> selecting;
     private final List<String> scaling;
-    private final Reflector<Deployment> deployments;
-    private final Reflector<ReplicaSet> replicaSets;
+    private final Reflector<HasMetadata> workloads;
+    private final Reflector<HasMetadata> revisions;
     private final Reflector<Pod> pods;
     private final Reflector<Service> services;
     private final Reflector<EndpointSlice> slices;
@@ -79,16 +67,18 @@ public final class AppInformers implements AutoCloseable {
     private final PolicyInformers policies;
 
     /**
-     * @param selector of the stable Deployment
+     * @param selector of the workload
      * @param news called when an object of the app has changed
      */
     public AppInformers(
+            WorkloadModel model,
             Cluster cluster,
             Informers informers,
             TrafficBackends traffic,
             RolloutTerms terms,
             LabelSelector selector,
             Runnable news) {
+        this.model = model;
         this.cluster = cluster;
         this.informers = informers;
         this.terms = terms;
@@ -99,9 +89,9 @@ public final class AppInformers implements AutoCloseable {
         Map<String, String> labels = terms.template().getMetadata().getLabels();
         ofTemplate = keys(labels, ObjectKeys::label);
         selecting = keys(labels, ObjectKeys::selects);
-        scaling = List.of(ObjectKeys.scales("Deployment", terms.app()));
-        deployments = open(Kind.DEPLOYMENT);
-        replicaSets = open(Kind.REPLICA_SET);
+        scaling = List.of(ObjectKeys.scales(model.kind().kind(), terms.app()));
+        workloads = open(model.kind());
+        revisions = open(model.revisionKind());
         pods = open(Kind.POD);
         services = open(Kind.SERVICE);
         slices = open(Kind.ENDPOINT_SLICE);
@@ -109,14 +99,14 @@ public final class AppInformers implements AutoCloseable {
         scaledObjects = open(Kind.SCALED_OBJECT);
         routes = new RouteInformers(traffic, cluster, informers, terms.namespace(), news);
         policies = new PolicyInformers(cluster, informers, terms.namespace(), news);
-        deployments.listen(deploymentKeys(), news);
+        workloads.listen(workloadKeys(), news);
         if (expressionsOnly()) {
-            replicaSets.listen(ofTemplate, news);
-            replicaSets.listen(List.of(ObjectKeys.PARKED), news);
+            revisions.listen(ofTemplate, news);
+            revisions.listen(List.of(ObjectKeys.PARKED), news);
             pods.listen(ofTemplate, news);
         } else {
-            replicaSets.listenAll(selected, news);
-            replicaSets.listenAll(selectedParked, news);
+            revisions.listenAll(selected, news);
+            revisions.listenAll(selectedParked, news);
             pods.listenAll(selected, news);
         }
         services.listen(selecting, news);
@@ -125,6 +115,17 @@ public final class AppInformers implements AutoCloseable {
         if (terms.traffic().setsRoutes()) {
             openTraffic(terms.traffic().routes());
         }
+    }
+
+    private static List<Kind<?>> kinds(WorkloadModel model) {
+        return List.of(
+                model.kind(),
+                model.revisionKind(),
+                Kind.POD,
+                Kind.SERVICE,
+                Kind.ENDPOINT_SLICE,
+                Kind.HPA,
+                Kind.SCALED_OBJECT);
     }
 
     private void openTraffic(List<String> named) {
@@ -137,9 +138,9 @@ public final class AppInformers implements AutoCloseable {
      *
      * @return gives them back
      */
-    public static Runnable ahead(Cluster cluster, Informers informers, String namespace) {
-        KINDS.forEach(kind -> informers.acquire(cluster, kind, namespace));
-        return () -> KINDS.forEach(kind -> informers.release(cluster, kind, namespace));
+    public static Runnable ahead(WorkloadModel model, Cluster cluster, Informers informers, String namespace) {
+        kinds(model).forEach(kind -> informers.acquire(cluster, kind, namespace));
+        return () -> kinds(model).forEach(kind -> informers.release(cluster, kind, namespace));
     }
 
     /** Whether all caches have been filled. */
@@ -183,10 +184,10 @@ public final class AppInformers implements AutoCloseable {
 
     /** Puts the result of our own write into the cache, without waiting for the watch. */
     public void written(HasMetadata object) {
-        if (object instanceof Deployment deployment) {
-            deployments.written(deployment);
-        } else if (object instanceof ReplicaSet replicaSet) {
-            replicaSets.written(replicaSet);
+        if (model.kind().type().isInstance(object)) {
+            workloads.written(object);
+        } else if (model.revisionKind().type().isInstance(object)) {
+            revisions.written(object);
         } else if (object instanceof HorizontalPodAutoscaler hpa) {
             hpas.written(hpa);
         } else if (object instanceof Service service) {
@@ -214,12 +215,12 @@ public final class AppInformers implements AutoCloseable {
             heard.addAll(fresh);
             slices.listen(fresh, news);
         }
-        Optional<Deployment> stable = deployments.get(terms.app());
-        Optional<Deployment> canary = deployments.get(terms.canaryName());
+        Optional<HasMetadata> stable = workloads.get(terms.app());
+        Optional<HasMetadata> canary = workloads.get(terms.canaryName());
         return new AppObjects(
                 stable,
                 canary,
-                replicaSets(stable, canary),
+                revisions(stable, canary),
                 expressionsOnly() ? pods.find(ofTemplate) : pods.findAll(selected),
                 found,
                 slices.find(sliceKeys),
@@ -231,46 +232,27 @@ public final class AppInformers implements AutoCloseable {
     }
 
     private List<Neighbour> neighbours(List<Service> candidates) {
-        List<ReplicaSet> sets = new ArrayList<>();
+        List<HasMetadata> sets = new ArrayList<>();
         List<Pod> others = new ArrayList<>();
         Map<String, String> labels = AppObjects.podLabels(terms.template());
         for (Service service : candidates) {
             Map<String, String> selected = ServicePins.selector(service);
             if (!VersionServices.isAnyReleases(service) && labels.entrySet().containsAll(selected.entrySet())) {
-                sets.addAll(replicaSets.findAll(keys(selected, ObjectKeys::label)));
+                sets.addAll(revisions.findAll(keys(selected, ObjectKeys::label)));
                 others.addAll(pods.findAll(keys(selected, ObjectKeys::label)));
             }
         }
-        return Neighbour.among(sets, others, List.of(terms.app(), terms.canaryName()));
+        return model.neighbours(sets, others, List.of(terms.app(), terms.canaryName()));
     }
 
     /** The app's objects, read live; fails with a {@link KubeException}. See {@link LiveAppReader}. */
     public CompletableFuture<AppObjects> live() {
-        return new LiveAppReader(cluster, terms, selector).read(cached());
+        return new LiveAppReader(model, cluster, terms, selector).read(cached());
     }
 
-    /** A selector for the canary's pods, for {@code kubectl -l}. */
-    public String canarySelector() {
-        String hash = cached().replicaSets().stream()
-                .filter(rs -> rs.getMetadata().getName().startsWith(terms.canaryName() + "-"))
-                .map(rs -> rs.getMetadata().getLabels().getOrDefault(TemplateHash.POD_TEMPLATE_HASH, ""))
-                .findFirst()
-                .orElse("");
-        return selector(selector, hash);
-    }
-
-    /** A selector for the stable version's pods; it matches none where there are none. */
-    public String stableSelector() {
-        AppObjects seen = cached();
-        String hash = seen.replicaSets().stream()
-                .filter(set -> seen.stable()
-                        .filter(stable -> Workloads.owns(stable, set))
-                        .isPresent())
-                .filter(set -> Workloads.replicas(set) > 0)
-                .max(Comparator.comparingInt(Workloads::replicas))
-                .map(set -> set.getMetadata().getLabels().getOrDefault(TemplateHash.POD_TEMPLATE_HASH, ""))
-                .orElse("");
-        return selector(selector, hash);
+    /** A selector for the pods of one version, for {@code kubectl -l}; it matches none where there are none. */
+    public String selector(Track track) {
+        return selector(model, selector, model.hash(cached(), terms, track));
     }
 
     /** See {@link PreviewAddress#of}. */
@@ -278,31 +260,31 @@ public final class AppInformers implements AutoCloseable {
         return PreviewAddress.of(cached().routes(terms, Map.of()), terms.app());
     }
 
-    /** A selector for the app's pods of one ReplicaSet; it matches none if the hash is empty. */
-    public static String selector(LabelSelector selector, String hash) {
+    /** A selector for the app's pods of one revision; it matches none if the hash is empty. */
+    public static String selector(WorkloadModel model, LabelSelector selector, String hash) {
         StringBuilder text = new StringBuilder();
         Optional.ofNullable(selector.getMatchLabels())
                 .orElse(Map.of())
                 .forEach((k, v) -> text.append(k).append('=').append(v).append(','));
-        return text + TemplateHash.POD_TEMPLATE_HASH + "=" + hash;
+        return text + model.revisionLabel() + "=" + hash;
     }
 
     /** Turns objects into the input of a decision. */
     public AppSnapshot seen(AppObjects objects, AppSnapshot.Frame frame) {
-        return objects.seen(selector, terms, frame);
+        return objects.seen(model.kind(), selector, terms, frame);
     }
 
     @Override
     public void close() {
         all().forEach(r -> r.forget(news));
-        KINDS.forEach(kind -> informers.release(cluster, kind, terms.namespace()));
+        kinds(model).forEach(kind -> informers.release(cluster, kind, terms.namespace()));
         routes.close();
         policies.close();
     }
 
     private List<Reflector<?>> all() {
         List<Reflector<?>> all =
-                new ArrayList<>(List.of(deployments, replicaSets, pods, services, slices, hpas, scaledObjects));
+                new ArrayList<>(List.of(workloads, revisions, pods, services, slices, hpas, scaledObjects));
         all.addAll(routes.reflectors());
         all.addAll(policies.reflectors());
         return all;
@@ -314,25 +296,25 @@ public final class AppInformers implements AutoCloseable {
         return reflector;
     }
 
-    private List<String> deploymentKeys() {
+    private List<String> workloadKeys() {
         return List.of(ObjectKeys.name(terms.app()), ObjectKeys.name(terms.canaryName()));
     }
 
-    /** Candidates: ReplicaSets that the selector may match, parked ones, and those that the two Deployments own. */
-    private List<ReplicaSet> replicaSets(Optional<Deployment> stable, Optional<Deployment> canary) {
-        List<ReplicaSet> found = new ArrayList<>();
+    /** Candidates: revisions that the selector may match, parked ones, and those that the two workloads own. */
+    private List<HasMetadata> revisions(Optional<HasMetadata> stable, Optional<HasMetadata> canary) {
+        List<HasMetadata> found = new ArrayList<>();
         List<String> keys = new ArrayList<>();
         if (expressionsOnly()) {
             keys.addAll(ofTemplate);
             keys.add(ObjectKeys.PARKED);
         } else {
-            found.addAll(replicaSets.findAll(selected));
-            found.addAll(replicaSets.findAll(selectedParked));
+            found.addAll(revisions.findAll(selected));
+            found.addAll(revisions.findAll(selectedParked));
         }
         stable.ifPresent(d -> keys.add(ObjectKeys.owner(d.getMetadata().getUid())));
         canary.ifPresent(d -> keys.add(ObjectKeys.owner(d.getMetadata().getUid())));
-        found.addAll(replicaSets.find(keys));
-        Map<String, ReplicaSet> byName = new TreeMap<>();
+        found.addAll(revisions.find(keys));
+        Map<String, HasMetadata> byName = new TreeMap<>();
         found.forEach(each -> byName.put(each.getMetadata().getName(), each));
         return List.copyOf(byName.values());
     }

@@ -7,12 +7,12 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
@@ -32,18 +32,19 @@ import java.util.stream.Collectors;
 
 /** Objects as they were read; some may belong to other apps. */
 public record AppObjects(
-        Optional<Deployment> stable,
-        Optional<Deployment> canary,
-        List<ReplicaSet> replicaSets,
+        Optional<? extends HasMetadata> stable,
+        Optional<? extends HasMetadata> canary,
+        List<? extends HasMetadata> revisions,
         List<Pod> pods,
         List<Service> services,
         List<EndpointSlice> slices,
         List<HorizontalPodAutoscaler> hpas,
         List<GenericKubernetesResource> scaledObjects,
         TrafficObjects traffic) {
+    private static final String KEDA_DEFAULT_KIND = "Deployment";
 
     /** The snapshot of the app, without objects of other apps. */
-    AppSnapshot seen(LabelSelector selector, RolloutTerms terms, AppSnapshot.Frame frame) {
+    AppSnapshot seen(Kind<?> kind, LabelSelector selector, RolloutTerms terms, AppSnapshot.Frame frame) {
         List<Pod> own = pods.stream()
                 .filter(p -> Selector.matches(selector, p.getMetadata().getLabels()))
                 .toList();
@@ -54,12 +55,12 @@ public record AppObjects(
                 own,
                 serving(own),
                 hpas.stream()
-                        .filter(h -> "Deployment"
+                        .filter(h -> kind.kind()
                                         .equals(h.getSpec().getScaleTargetRef().getKind())
                                 && terms.app()
                                         .equals(h.getSpec().getScaleTargetRef().getName()))
                         .toList(),
-                scaledObjects.stream().filter(s -> scales(s, terms.app())).toList(),
+                scaledObjects.stream().filter(s -> scales(s, kind, terms.app())).toList(),
                 routes(terms, frame.heard()),
                 frame.refused(),
                 frame.now(),
@@ -76,7 +77,7 @@ public record AppObjects(
         }
         Map<String, String> labels = new HashMap<>(podLabels(terms.template()));
         stable.ifPresent(each -> labels.entrySet()
-                .retainAll(podLabels(each.getSpec().getTemplate()).entrySet()));
+                .retainAll(podLabels(WorkloadFields.template(each)).entrySet()));
         Map<String, String> hashes = new HashMap<>();
         pods.forEach(
                 pod -> hashes.put(pod.getMetadata().getName(), Workloads.label(pod, TemplateHash.POD_TEMPLATE_HASH)));
@@ -97,16 +98,18 @@ public record AppObjects(
                 .orElse(Map.of());
     }
 
-    /** The ReplicaSets that the selector matches, that are parked, or that one of the two Deployments owns. */
-    List<ReplicaSet> concerned(LabelSelector selector) {
-        return replicaSets.stream().filter(rs -> concerns(rs, selector)).toList();
+    /** The revisions that the selector matches, that are parked, or that one of the two workloads owns. */
+    List<? extends HasMetadata> concerned(LabelSelector selector) {
+        return revisions.stream()
+                .filter(revision -> concerns(revision, selector))
+                .toList();
     }
 
-    private boolean concerns(ReplicaSet rs, LabelSelector selector) {
-        return Selector.matches(selector, rs.getMetadata().getLabels())
-                || Workloads.isParked(rs)
-                || stable.filter(d -> owns(d, rs)).isPresent()
-                || canary.filter(d -> owns(d, rs)).isPresent();
+    private boolean concerns(HasMetadata revision, LabelSelector selector) {
+        return Selector.matches(selector, revision.getMetadata().getLabels())
+                || Workloads.isParked(revision)
+                || stable.filter(d -> owns(d, revision)).isPresent()
+                || canary.filter(d -> owns(d, revision)).isPresent();
     }
 
     private static boolean owns(HasMetadata owner, HasMetadata object) {
@@ -115,21 +118,21 @@ public record AppObjects(
                         .anyMatch(o -> owner.getMetadata().getUid().equals(o.getUid()));
     }
 
-    private static boolean scales(GenericKubernetesResource scaledObject, String app) {
+    private static boolean scales(GenericKubernetesResource scaledObject, Kind<?> workload, String app) {
         Object kind = scaledObject.get("spec", "scaleTargetRef", "kind");
         return app.equals(scaledObject.get("spec", "scaleTargetRef", "name"))
-                && (kind == null || "Deployment".equals(kind));
+                && workload.kind().equals(kind == null ? KEDA_DEFAULT_KIND : kind);
     }
 
     /** Pods that at least one Service selects, and that are ready in every Service that does. */
-    Optional<Set<String>> serving(List<Pod> own) {
+    public Optional<Set<String>> serving(List<Pod> own) {
         List<Service> selecting = services.stream()
                 .filter(AppObjects::reachesPods)
                 .filter(this::showsServingPods)
                 .filter(s -> own.stream().anyMatch(p -> selects(s, p))
                         || stable.filter(d -> selects(
                                         s,
-                                        d.getSpec().getTemplate().getMetadata().getLabels()))
+                                        WorkloadFields.template(d).getMetadata().getLabels()))
                                 .isPresent())
                 .toList();
         if (selecting.isEmpty()) {

@@ -1,9 +1,8 @@
 package io.jenkins.plugins.greyrelease.release.snapshot;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.jenkins.plugins.greyrelease.release.traffic.AppRoutes;
 import java.time.Duration;
@@ -15,9 +14,9 @@ import java.util.Set;
 /**
  * The state of an app in one cluster at one moment: with goal and specification, the whole input of a decision.
  *
- * @param stable the app's own Deployment
- * @param canary the release's second Deployment
- * @param replicaSets all of the namespace that match the app's selector, carry a parked mark, or are owned by one of
+ * @param stable the app's own workload
+ * @param canary the release's second workload, if it has one
+ * @param revisions objects of {@link WorkloadModel#revisionKind}: all of the namespace that match the app's selector, carry a parked mark, or are owned by one of
  *     the two
  * @param pods all that match the app's selector
  * @param serving names of the pods that a Service's endpoints report ready; empty Optional if no Service selects them
@@ -33,9 +32,9 @@ import java.util.Set;
  *     none
  */
 public record AppSnapshot(
-        Optional<Deployment> stable,
-        Optional<Deployment> canary,
-        List<ReplicaSet> replicaSets,
+        Optional<? extends HasMetadata> stable,
+        Optional<? extends HasMetadata> canary,
+        List<? extends HasMetadata> revisions,
         List<Pod> pods,
         Optional<Set<String>> serving,
         List<HorizontalPodAutoscaler> autoscalers,
@@ -47,7 +46,7 @@ public record AppSnapshot(
         boolean live,
         String answered) {
     public AppSnapshot {
-        replicaSets = List.copyOf(replicaSets);
+        revisions = List.copyOf(revisions);
         pods = List.copyOf(pods);
         autoscalers = List.copyOf(autoscalers);
         scaledObjects = List.copyOf(scaledObjects);
@@ -59,7 +58,7 @@ public record AppSnapshot(
         return new AppSnapshot(
                 stable,
                 canary,
-                replicaSets,
+                revisions,
                 pods,
                 serving,
                 autoscalers,

@@ -1,10 +1,9 @@
 package io.jenkins.plugins.greyrelease.release.snapshot;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
-import io.jenkins.plugins.greyrelease.release.action.DeploymentEdit;
+import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.action.WorkloadEdit;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
@@ -43,28 +42,28 @@ public record DrainReservation(int pods, String by) {
     /** For how long a drain may evict after it has read its reservation. */
     public static final Duration FRESH = Duration.ofSeconds(60);
 
-    /** The reservation on a Deployment; empty if there is none, or it is not a number. */
-    public static Optional<DrainReservation> on(Deployment deployment) {
-        int pods = Workloads.number(deployment, ReleaseLabels.DRAINED, 0);
+    /** The reservation on a workload; empty if there is none, or it is not a number. */
+    public static Optional<DrainReservation> on(HasMetadata workload) {
+        int pods = Workloads.number(workload, ReleaseLabels.DRAINED, 0);
         return pods > 0
-                ? Optional.of(new DrainReservation(pods, Workloads.label(deployment, ReleaseLabels.DRAINED_BY)))
+                ? Optional.of(new DrainReservation(pods, Workloads.label(workload, ReleaseLabels.DRAINED_BY)))
                 : Optional.empty();
     }
 
-    /** The Deployment with this reservation in place of any other. */
-    public Deployment put(Deployment deployment) {
-        Map<String, String> labels = labels(deployment);
+    /** The workload with this reservation in place of any other. */
+    public <T extends HasMetadata> T put(T workload) {
+        Map<String, String> labels = labels(workload);
         labels.put(ReleaseLabels.DRAINED, Integer.toString(pods));
         labels.put(ReleaseLabels.DRAINED_BY, by);
-        return with(deployment, labels);
+        return with(workload, labels);
     }
 
-    /** The Deployment without a reservation. */
-    public static Deployment off(Deployment deployment) {
-        Map<String, String> labels = labels(deployment);
+    /** The workload without a reservation. */
+    public static <T extends HasMetadata> T off(T workload) {
+        Map<String, String> labels = labels(workload);
         labels.remove(ReleaseLabels.DRAINED);
         labels.remove(ReleaseLabels.DRAINED_BY);
-        return with(deployment, labels);
+        return with(workload, labels);
     }
 
     /** Removes a reservation of a dead drain. */
@@ -72,9 +71,9 @@ public record DrainReservation(int pods, String by) {
         if (view.claimed() == 0 || view.idle().compareTo(STALE) < 0) {
             return Optional.empty();
         }
-        Optional<Deployment> canary = view.canary().filter(each -> on(each).isPresent());
-        Deployment claimed = on(view.stable()).isPresent() ? view.stable() : canary.orElseThrow();
-        return Optional.of(DeploymentEdit.of(claimed)
+        Optional<? extends HasMetadata> canary = view.canary().filter(each -> on(each).isPresent());
+        HasMetadata claimed = on(view.stable()).isPresent() ? view.stable() : canary.orElseThrow();
+        return Optional.of(new WorkloadEdit(view.kind(), claimed)
                 .without(ReleaseLabels.DRAINED)
                 .without(ReleaseLabels.DRAINED_BY)
                 .write("take off what maintenance " + on(claimed).orElseThrow().by() + " had claimed of "
@@ -93,11 +92,7 @@ public record DrainReservation(int pods, String by) {
         return labels == null ? new LinkedHashMap<>() : new LinkedHashMap<>(labels);
     }
 
-    private static Deployment with(Deployment deployment, Map<String, String> labels) {
-        return new DeploymentBuilder(deployment)
-                .editMetadata()
-                .withLabels(labels)
-                .endMetadata()
-                .build();
+    private static <T extends HasMetadata> T with(T workload, Map<String, String> labels) {
+        return ObjectShape.with(workload, "metadata", ObjectShape.with(workload.getMetadata(), "labels", labels));
     }
 }

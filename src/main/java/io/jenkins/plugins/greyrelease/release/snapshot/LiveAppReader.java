@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -16,7 +15,6 @@ import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
-import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.traffic.FoundRoute;
 import io.jenkins.plugins.greyrelease.release.traffic.Policy;
@@ -37,21 +35,23 @@ import java.util.stream.Stream;
 /**
  * Reads one app's objects live from the API server. The cost depends on the size of the app, not of its namespace.
  *
- * <p>Pods and ReplicaSets are listed by the app's selector. The selector does not find ReplicaSets that are parked or
+ * <p>Pods and revisions are listed by the app's selector. The selector does not find revisions that are parked or
  * owned without matching: those that the caches know are listed by their template hashes, however many there are. What
- * is missing then is read by name, also those that own a listed pod. So a ReplicaSet is missed only if it carries none
+ * is missing then is read by name, also those that own a listed pod. So a revision is missed only if it carries none
  * of the app's labels, owns no pod of the app's, and is not in the caches.
  *
  * <p>No selector finds the Services and autoscalers of an app. The caches say which there are, and each of them is read
  * live. A new one counts from the moment when the caches have it.
  */
 final class LiveAppReader {
+    private final WorkloadModel model;
     private final Cluster cluster;
     private final RolloutTerms terms;
     private final LabelSelector selector;
 
-    /** @param selector of the stable Deployment */
-    LiveAppReader(Cluster cluster, RolloutTerms terms, LabelSelector selector) {
+    /** @param selector of the workload */
+    LiveAppReader(WorkloadModel model, Cluster cluster, RolloutTerms terms, LabelSelector selector) {
+        this.model = model;
         this.cluster = cluster;
         this.terms = terms;
         this.selector = selector;
@@ -59,21 +59,21 @@ final class LiveAppReader {
 
     /** Reads; {@code known} is what the caches show. Fails with a {@code KubeException}. */
     CompletableFuture<AppObjects> read(AppObjects known) {
-        var stable = find(Kind.DEPLOYMENT, terms.app());
-        var canary = find(Kind.DEPLOYMENT, terms.canaryName());
-        var sets = sets(known);
+        var stable = find(model.kind(), terms.app());
+        var canary = find(model.kind(), terms.canaryName());
+        var revisions = revisions(known);
         var pods = list(Kind.POD, selector);
         var services = again(Kind.SERVICE, known.services());
         var slices = slices(known.services());
         var hpas = again(Kind.HPA, known.hpas());
         var scaledObjects = again(Kind.SCALED_OBJECT, known.scaledObjects());
         var traffic = traffic(known.traffic());
-        return CompletableFuture.allOf(stable, canary, sets, pods, services, slices, hpas, scaledObjects, traffic)
-                .thenCompose(all -> unselected(sets.join(), pods.join(), known)
+        return CompletableFuture.allOf(stable, canary, revisions, pods, services, slices, hpas, scaledObjects, traffic)
+                .thenCompose(all -> unselected(revisions.join(), pods.join(), known)
                         .thenApply(others -> new AppObjects(
                                 stable.join(),
                                 canary.join(),
-                                joined(sets.join(), others),
+                                joined(revisions.join(), others),
                                 pods.join(),
                                 services.join(),
                                 slices.join(),
@@ -82,41 +82,43 @@ final class LiveAppReader {
                                 traffic.join())));
     }
 
-    /** The ReplicaSets that the selector finds, and those that the caches know beside them. */
-    private CompletableFuture<List<ReplicaSet>> sets(AppObjects known) {
-        CompletableFuture<List<ReplicaSet>> selected = list(Kind.REPLICA_SET, selector);
+    /** The revisions that the selector finds, and those that the caches know beside them. */
+    private CompletableFuture<List<HasMetadata>> revisions(AppObjects known) {
+        CompletableFuture<List<HasMetadata>> selected = list(model.revisionKind(), selector);
         List<String> hashes = known.concerned(selector).stream()
-                .map(set -> Optional.ofNullable(set.getMetadata().getLabels()).orElse(Map.of()))
+                .map(revision ->
+                        Optional.ofNullable(revision.getMetadata().getLabels()).orElse(Map.of()))
                 .filter(labels -> !Selector.matches(selector, labels))
-                .flatMap(labels -> Stream.ofNullable(labels.get(TemplateHash.POD_TEMPLATE_HASH)))
+                .flatMap(labels -> Stream.ofNullable(labels.get(model.revisionLabel())))
                 .distinct()
                 .toList();
         return hashes.isEmpty()
                 ? selected
                 : selected.thenCombine(
-                        list(Kind.REPLICA_SET, anyOf(TemplateHash.POD_TEMPLATE_HASH, hashes)), LiveAppReader::eachOnce);
+                        list(model.revisionKind(), anyOf(model.revisionLabel(), hashes)), LiveAppReader::eachOnce);
     }
 
-    /** A ReplicaSet whose labels change between two lists may be in both. */
-    private static List<ReplicaSet> eachOnce(List<ReplicaSet> some, List<ReplicaSet> more) {
+    /** A revision whose labels change between two lists may be in both. */
+    private static List<HasMetadata> eachOnce(List<HasMetadata> some, List<HasMetadata> more) {
         Set<String> there = names(some);
         return joined(
                 some,
                 more.stream()
-                        .filter(set -> !there.contains(set.getMetadata().getName()))
+                        .filter(revision ->
+                                !there.contains(revision.getMetadata().getName()))
                         .toList());
     }
 
-    /** The ReplicaSets that no list has found. */
-    private CompletableFuture<List<ReplicaSet>> unselected(List<ReplicaSet> found, List<Pod> pods, AppObjects known) {
+    /** The revisions that no list has found. */
+    private CompletableFuture<List<HasMetadata>> unselected(List<HasMetadata> found, List<Pod> pods, AppObjects known) {
         Set<String> names = new TreeSet<>(names(known.concerned(selector)));
         for (Pod pod : pods) {
             Workloads.controller(pod.getMetadata())
-                    .filter(owner -> "ReplicaSet".equals(owner.getKind()))
+                    .filter(owner -> model.revisionKind().kind().equals(owner.getKind()))
                     .ifPresent(owner -> names.add(owner.getName()));
         }
         names.removeAll(names(found));
-        return findAll(Kind.REPLICA_SET, names);
+        return findAll(model.revisionKind(), names);
     }
 
     private CompletableFuture<List<EndpointSlice>> slices(List<Service> services) {
@@ -192,7 +194,7 @@ final class LiveAppReader {
         return cluster.list(kind, terms.namespace(), which).thenApply(Listing::items);
     }
 
-    private static <T extends HasMetadata> Set<String> names(List<T> objects) {
+    private static Set<String> names(List<? extends HasMetadata> objects) {
         Set<String> names = new TreeSet<>();
         objects.forEach(each -> names.add(each.getMetadata().getName()));
         return names;

@@ -25,7 +25,7 @@ public final class PodState {
     }
 
     /** Whether its containers have ended for good. */
-    static boolean ended(Pod pod) {
+    public static boolean ended(Pod pod) {
         String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }

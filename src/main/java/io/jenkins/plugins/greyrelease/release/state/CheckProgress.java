@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.state;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -31,7 +31,7 @@ public record CheckProgress(int batch, boolean passed, OptionalInt share, Option
     }
 
     /** Reads the labels for this batch. Those of another batch, and malformed ones, are ignored. */
-    public static CheckProgress read(Deployment stable, int batch) {
+    public static CheckProgress read(HasMetadata stable, int batch) {
         boolean passed =
                 batch > 0 && Workloads.label(stable, ReleaseLabels.PASSED).equals(Integer.toString(batch));
         return new CheckProgress(
@@ -46,7 +46,7 @@ public record CheckProgress(int batch, boolean passed, OptionalInt share, Option
                         .map(Instant::ofEpochMilli));
     }
 
-    private static Optional<Long> value(Deployment stable, String label, int batch) {
+    private static Optional<Long> value(HasMetadata stable, String label, int batch) {
         Matcher parts = BATCH_AND_VALUE.matcher(Workloads.label(stable, label));
         return parts.matches() && Integer.parseInt(parts.group(1)) == batch
                 ? Optional.of(Long.parseLong(parts.group(2)))

@@ -1,10 +1,13 @@
 package io.jenkins.plugins.greyrelease.release.state;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
+import io.jenkins.plugins.greyrelease.kube.Listing;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -24,6 +27,14 @@ public final class KubeCalls {
     public static <T extends HasMetadata> CompletableFuture<Optional<T>> find(
             Cluster cluster, Kind<T> kind, String namespace, String name) {
         return orElse(cluster.get(kind, namespace, name).thenApply(Optional::of), Optional.empty());
+    }
+
+    /** The objects of a kind; none if it is an optional kind that the cluster does not serve. */
+    public static <T extends HasMetadata> CompletableFuture<List<T>> listIfServed(
+            Cluster cluster, Kind<T> kind, String namespace, LabelSelector selector) {
+        CompletableFuture<List<T>> items =
+                cluster.list(kind, namespace, selector).thenApply(Listing::items);
+        return kind.everywhere() ? items : orElse(items, List.of());
     }
 
     /** {@code absent} instead of NOT_FOUND: the object, or its whole kind, is not there. */

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.state;
 
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.PlanRequest;
 import io.jenkins.plugins.greyrelease.release.Configuration;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
@@ -30,9 +31,7 @@ public final class PlanBinding {
     public static Optional<PlanRequest> named(String plan, ReleaseSpec spec) {
         Stream<PlanRequest> before = spec.change() instanceof Change.Manifest manifest
                 ? manifest.readBefore().stream()
-                        .map(read -> of(
-                                spec,
-                                manifest(TemplateHash.before(read.getSpec().getTemplate()))))
+                        .map(read -> of(spec, manifest(TemplateHash.before(WorkloadFields.template(read)))))
                 : Stream.empty();
         return Stream.concat(Stream.of(spec, spec.inThoseLeft()).map(PlanBinding::of), before)
                 .filter(request -> label(request.hash()).equals(plan))
@@ -77,7 +76,7 @@ public final class PlanBinding {
             return "image " + image.container().map(c -> c + "=").orElse("") + image.image();
         }
         if (change instanceof Change.Manifest manifest) {
-            return manifest(TemplateHash.of(manifest.deployment().getSpec().getTemplate()));
+            return manifest(TemplateHash.of(manifest.template()));
         }
         if (change instanceof Change.Configured configured) {
             return configured.code().map(code -> change(code) + " with ").orElse("") + words(configured.files());

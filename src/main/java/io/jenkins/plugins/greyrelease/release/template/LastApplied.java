@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
 import io.jenkins.plugins.greyrelease.runtime.Json;
@@ -37,9 +37,9 @@ public final class LastApplied {
      * The template, without fields if nothing was applied; empty if the annotation cannot be read, which is added to
      * the problems.
      *
-     * @param owned the Deployment's ReplicaSets
+     * @param owned the workload's revisions
      */
-    static Optional<ObjectNode> template(Deployment stable, Collection<ReplicaSet> owned, Problems problems) {
+    static Optional<ObjectNode> template(HasMetadata stable, Collection<WorkloadRevision> owned, Problems problems) {
         Optional<ObjectNode> released = newest(owned)
                 .flatMap(LastApplied::read)
                 .filter(note -> note.path(AFTER).asText().equals(mark(stable)))
@@ -58,15 +58,14 @@ public final class LastApplied {
     }
 
     /** Whether the Deployment has the annotation of {@code kubectl apply}; server-side apply does not write it. */
-    static boolean isNoted(Deployment stable) {
+    static boolean isNoted(HasMetadata stable) {
         return !annotation(stable).isBlank();
     }
 
     /** The names of a manifest's fields; empty for a change that applies none. */
     public static String names(Change change) {
         return change.code().orElse(null) instanceof Change.Manifest manifest
-                ? names("", Json.valueToTree(manifest.deployment().getSpec().getTemplate()))
-                        .toString()
+                ? names("", Json.valueToTree(manifest.template())).toString()
                 : "";
     }
 
@@ -76,24 +75,25 @@ public final class LastApplied {
      *
      * @param names as {@link #names(Change)} gives them
      */
-    public static Optional<String> note(String names, Deployment stable, Collection<ReplicaSet> before) {
+    public static Optional<String> note(String names, HasMetadata stable, Collection<WorkloadRevision> before) {
         return names.isEmpty()
                 ? newest(before)
                 : Optional.of("{\"" + AFTER + "\":\"" + mark(stable) + "\",\"" + TEMPLATE + "\":" + names + "}");
     }
 
-    private static Optional<String> newest(Collection<ReplicaSet> sets) {
+    private static Optional<String> newest(Collection<WorkloadRevision> sets) {
         return sets.stream()
-                .filter(set -> Workloads.annotation(set, ReleaseLabels.APPLIED).isPresent())
-                .max(Comparator.comparingLong(Workloads::revision))
-                .flatMap(set -> Workloads.annotation(set, ReleaseLabels.APPLIED));
+                .filter(set -> Workloads.annotation(set.object(), ReleaseLabels.APPLIED)
+                        .isPresent())
+                .max(Comparator.comparingLong(WorkloadRevision::number))
+                .flatMap(set -> Workloads.annotation(set.object(), ReleaseLabels.APPLIED));
     }
 
-    private static String mark(Deployment stable) {
+    private static String mark(HasMetadata stable) {
         return Hashes.sha256(annotation(stable)).substring(0, 16);
     }
 
-    private static String annotation(Deployment stable) {
+    private static String annotation(HasMetadata stable) {
         Map<String, String> annotations = stable.getMetadata().getAnnotations();
         return annotations == null ? "" : annotations.getOrDefault(ANNOTATION, "");
     }

@@ -1,11 +1,12 @@
 package io.jenkins.plugins.greyrelease.release.template;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.RollbackTarget;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.version.NamedVersion;
 import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
 import java.util.List;
@@ -19,24 +20,24 @@ public final class NewTemplate {
     private NewTemplate() {}
 
     /**
-     * @param owned the stable Deployment's ReplicaSets, for a change back to an earlier version
+     * @param owned the workload's revisions, for a change back to an earlier version
      * @param problems gets a line if there is no such template
      * @return empty if problems were added
      */
     public static Optional<PodTemplateSpec> of(
-            Change change, Deployment stable, List<ReplicaSet> owned, Problems problems) {
+            Change change, HasMetadata stable, List<WorkloadRevision> owned, Problems problems) {
         if (change instanceof Change.Image image) {
-            return NewImage.in(stable.getSpec().getTemplate(), image, problems);
+            return NewImage.in(WorkloadFields.template(stable), image, problems);
         }
         if (change instanceof Change.Manifest manifest) {
-            return Optional.of(manifest.deployment().getSpec().getTemplate());
+            return Optional.of(manifest.template());
         }
         return earlier((Change.Earlier) change, stable, owned, problems);
     }
 
     /** The template of the version that was chosen for all clusters. */
     private static Optional<PodTemplateSpec> earlier(
-            Change.Earlier change, Deployment stable, List<ReplicaSet> owned, Problems problems) {
+            Change.Earlier change, HasMetadata stable, List<WorkloadRevision> owned, Problems problems) {
         RevisionHistory past = RevisionHistory.of("", stable, owned);
         Optional<PodTemplateSpec> found =
                 change.version().isPresent() ? past.template(change.version().get()) : ownEarlier(change, past);

@@ -1,13 +1,14 @@
 package io.jenkins.plugins.greyrelease.release.template;
 
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.manifest.ManifestException;
 import io.jenkins.plugins.greyrelease.manifest.SpreadPatch;
 import io.jenkins.plugins.greyrelease.manifest.TemplatePatch;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import java.util.Map;
@@ -25,8 +26,8 @@ final class PatchedTemplate {
      * @param problems gets a line for each thing that must not be patched
      * @return empty if problems were added
      */
-    static Optional<PodTemplateSpec> of(TemplatePatch patch, Deployment stable, Problems problems) {
-        PodTemplateSpec before = stable.getSpec().getTemplate();
+    static Optional<PodTemplateSpec> of(TemplatePatch patch, HasMetadata stable, Problems problems) {
+        PodTemplateSpec before = WorkloadFields.template(stable);
         PodTemplateSpec after;
         try {
             after = patch.applied(before);
@@ -57,7 +58,7 @@ final class PatchedTemplate {
             mine.add("patch: changes " + String.join(", ", own) + ", in which releases keep their state; take that"
                     + " out");
         }
-        Set<String> selected = selected(stable.getSpec().getSelector());
+        Set<String> selected = selected(WorkloadFields.selector(stable));
         selected.removeIf(
                 label -> Objects.equals(labels(before).get(label), labels(after).get(label)));
         if (!selected.isEmpty()) {

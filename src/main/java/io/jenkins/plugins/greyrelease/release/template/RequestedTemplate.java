@@ -3,17 +3,17 @@ package io.jenkins.plugins.greyrelease.release.template;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
-import io.jenkins.plugins.greyrelease.release.snapshot.PreflightObjects;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
@@ -34,22 +34,26 @@ public final class RequestedTemplate {
      * @return empty if problems were added
      */
     public static CompletableFuture<Optional<PodTemplateSpec>> of(
-            Cluster cluster, Change change, PreflightObjects facts, Problems problems) {
-        Deployment stable = facts.stable();
+            Cluster cluster,
+            Kind<?> kind,
+            Change change,
+            HasMetadata stable,
+            List<WorkloadRevision> owned,
+            Problems problems) {
         if (change.code().orElse(null) instanceof Change.Manifest manifest) {
             return cluster.owners(
-                            Kind.DEPLOYMENT,
+                            kind,
                             stable.getMetadata().getNamespace(),
                             stable.getMetadata().getName())
-                    .thenApply(owners -> applied(manifest, stable, facts.owned(), owners, problems))
+                    .thenApply(owners -> applied(manifest, stable, owned, owners, problems))
                     .thenApply(template -> configured(template, change, stable, problems));
         }
         return CompletableFuture.completedFuture(
-                configured(plain(change, stable, facts.owned(), problems), change, stable, problems));
+                configured(plain(change, stable, owned, problems), change, stable, problems));
     }
 
     /** Whether the change names the version that a release under way replaces, judged from the Deployment alone. */
-    public static boolean isOrigin(Change change, Deployment stable) {
+    public static boolean isOrigin(Change change, HasMetadata stable) {
         Problems unsaid = new Problems();
         Optional<PodTemplateSpec> wanted = change.code().orElse(null) instanceof Change.Manifest manifest
                 ? applied(manifest, stable, List.of(), List.of(), unsaid)
@@ -61,42 +65,43 @@ public final class RequestedTemplate {
 
     /** What comes without a manifest: the template that runs, patched, with its new image. */
     private static Optional<PodTemplateSpec> plain(
-            Change change, Deployment stable, List<ReplicaSet> owned, Problems problems) {
+            Change change, HasMetadata stable, List<WorkloadRevision> owned, Problems problems) {
         if (change.patch().isPresent()) {
             return PatchedTemplate.of(change.patch().get(), stable, problems)
-                    .flatMap(template -> imaged(change, Workloads.with(stable, template), owned, problems));
+                    .flatMap(
+                            template -> imaged(change, WorkloadFields.withTemplate(stable, template), owned, problems));
         }
         return imaged(change, stable, owned, problems);
     }
 
     private static Optional<PodTemplateSpec> imaged(
-            Change change, Deployment stable, List<ReplicaSet> owned, Problems problems) {
+            Change change, HasMetadata stable, List<WorkloadRevision> owned, Problems problems) {
         return change.code().isEmpty()
-                ? Optional.of(stable.getSpec().getTemplate())
+                ? Optional.of(WorkloadFields.template(stable))
                 : NewTemplate.of(change.code().get(), stable, owned, problems);
     }
 
     /** The template with its configuration: the new one, or else the one that runs. */
     private static Optional<PodTemplateSpec> configured(
-            Optional<PodTemplateSpec> template, Change change, Deployment stable, Problems problems) {
+            Optional<PodTemplateSpec> template, Change change, HasMetadata stable, Problems problems) {
         String app = stable.getMetadata().getName();
         if (change.config().isPresent()) {
             return template.flatMap(
                     each -> ConfigReferences.with(change.config().get(), each, app, problems));
         }
         return change instanceof Change.Manifest
-                ? template.map(each -> ConfigReferences.keeping(stable.getSpec().getTemplate(), each, app))
+                ? template.map(each -> ConfigReferences.keeping(WorkloadFields.template(stable), each, app))
                 : template;
     }
 
     private static Optional<PodTemplateSpec> applied(
             Change.Manifest manifest,
-            Deployment stable,
-            List<ReplicaSet> owned,
+            HasMetadata stable,
+            List<WorkloadRevision> owned,
             List<ManagedFieldsEntry> owners,
             Problems problems) {
-        ObjectNode file = Json.valueToTree(manifest.deployment().getSpec().getTemplate());
-        JsonNode now = Json.valueToTree(stable.getSpec().getTemplate());
+        ObjectNode file = Json.valueToTree(manifest.template());
+        JsonNode now = Json.valueToTree(WorkloadFields.template(stable));
         return LastApplied.template(stable, owned, problems).map(before -> {
             if (!LastApplied.isNoted(stable)) {
                 new OwnedFields(owners).addTo(before, file, now);

@@ -2,14 +2,16 @@ package io.jenkins.plugins.greyrelease.release.template;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
+import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -39,12 +41,12 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
      * @param pods that the app wants, while a release is under way as well
      * @param autoscalers if there is one, it sets the number of pods
      */
-    public static UnappliedFields of(Change change, Deployment stable, int pods, Autoscalers autoscalers) {
+    public static UnappliedFields of(Change change, HasMetadata stable, int pods, Autoscalers autoscalers) {
         if (!(change.code().orElse(null) instanceof Change.Manifest manifest)) {
             return NOTHING;
         }
-        ObjectNode file = Json.valueToTree(manifest.deployment().getSpec());
-        ObjectNode now = Json.valueToTree(stable.getSpec());
+        ObjectNode file = Json.valueToTree(ObjectShape.get(manifest.workload(), "spec"));
+        ObjectNode now = Json.valueToTree(ObjectShape.get(stable, "spec"));
         now.put("replicas", pods);
         List<String> differences = new ArrayList<>();
         JsonNode selector = file.path("selector");
@@ -71,7 +73,7 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
         }
         ObjectNode labels = differing(
                 "label ",
-                Json.valueToTree(texts(manifest.deployment().getMetadata().getLabels())),
+                Json.valueToTree(texts(manifest.workload().getMetadata().getLabels())),
                 Json.valueToTree(texts(stable.getMetadata().getLabels())),
                 differences);
         if (!spec.isEmpty()) {
@@ -81,12 +83,13 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
             patch.putObject("metadata").set("labels", labels);
         }
         List<String> commands = new ArrayList<>();
-        String target = "deployment " + stable.getMetadata().getName() + " --namespace "
+        String target = stable.getKind().toLowerCase(Locale.ROOT) + " "
+                + stable.getMetadata().getName() + " --namespace "
                 + stable.getMetadata().getNamespace();
         if (!patch.isEmpty()) {
             commands.add("kubectl patch " + target + " --type merge --patch " + quoted(patch.toString()));
         }
-        List<String> annotations = annotations(manifest.deployment(), stable);
+        List<String> annotations = annotations(manifest.workload(), stable);
         if (!annotations.isEmpty()) {
             annotations.forEach(name -> differences.add("annotation " + name));
             commands.add("kubectl annotate " + target + " --overwrite"
@@ -121,7 +124,7 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
         return value.isNull() || value.asText().isEmpty() || !value.asBoolean(true);
     }
 
-    private static List<String> annotations(Deployment file, Deployment now) {
+    private static List<String> annotations(HasMetadata file, HasMetadata now) {
         Map<String, String> there = texts(now.getMetadata().getAnnotations());
         return texts(file.getMetadata().getAnnotations()).entrySet().stream()
                 .filter(each ->
@@ -136,8 +139,8 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
 
     /** {@code  team="$(kubectl create …)"}: the shell takes the value from the file, so that it is not shown. */
     private static String fromFile(Change.Manifest manifest, String annotation) {
-        String template = "{{if eq .kind \"Deployment\"}}{{if eq .metadata.name \""
-                + manifest.deployment().getMetadata().getName() + "\"}}{{index .metadata.annotations \"" + annotation
+        String template = "{{if eq .kind \"" + manifest.workload().getKind() + "\"}}{{if eq .metadata.name \""
+                + manifest.workload().getMetadata().getName() + "\"}}{{index .metadata.annotations \"" + annotation
                 + "\"}}{{end}}{{end}}";
         return " " + annotation + "=\"$(kubectl create --dry-run=client --filename " + quoted(manifest.file())
                 + " --output go-template=" + quoted(template) + ")\"";

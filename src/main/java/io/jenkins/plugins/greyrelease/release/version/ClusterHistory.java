@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.release.version;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
@@ -13,7 +13,7 @@ import io.jenkins.plugins.greyrelease.release.version.RevisionHistory.Revision;
 import java.util.Optional;
 
 /** What releases have done to an app in one cluster, from its Deployment, its ReplicaSets and its record. Pure. */
-public record ClusterHistory(Deployment stable, RevisionHistory revisions, AppRecord record) {
+public record ClusterHistory(HasMetadata stable, RevisionHistory revisions, AppRecord record) {
 
     /** What is left of one release in a cluster. */
     sealed interface Remains {

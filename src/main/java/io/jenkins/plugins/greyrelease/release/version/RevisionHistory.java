@@ -1,13 +1,13 @@
 package io.jenkins.plugins.greyrelease.release.version;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.RollbackTarget;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an app has run in one cluster, from its ReplicaSets. Pure.
+ * What an app has run in one cluster, from its revisions. Pure.
  *
  * @param cluster name
  * @param now what runs
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public record RevisionHistory(String cluster, Revision now, List<Revision> before) {
     /**
-     * One ReplicaSet.
+     * One revision.
      *
      * @param number of the revision; 0: not known
      * @param release id of the release that created it; empty if the Deployment's own controller did
@@ -48,9 +48,9 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
         before = List.copyOf(before);
     }
 
-    /** @param owned the stable Deployment's ReplicaSets */
-    public static RevisionHistory of(String cluster, Deployment stable, List<ReplicaSet> owned) {
-        PodTemplateSpec template = stable.getSpec().getTemplate();
+    /** @param owned the workload's revisions */
+    public static RevisionHistory of(String cluster, HasMetadata stable, List<WorkloadRevision> owned) {
+        PodTemplateSpec template = WorkloadFields.template(stable);
         String app = stable.getMetadata().getName();
         List<Revision> all = owned.stream()
                 .map(set -> revision(app, set))
@@ -68,13 +68,13 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
                         .toList());
     }
 
-    private static Revision revision(String app, ReplicaSet set) {
+    private static Revision revision(String app, WorkloadRevision set) {
         // <app>-<release>-<hash>; the deployment controller names its own <app>-<hash>
-        String name = set.getMetadata().getName();
+        String name = set.name();
         int end = name.startsWith(app + "-") ? name.indexOf('-', app.length() + 1) : -1;
         return new Revision(
-                Workloads.revision(set),
-                TemplateHash.withoutHash(set.getSpec().getTemplate()),
+                set.number(),
+                TemplateHash.withoutHash(set.template()),
                 end < 0 ? "" : name.substring(app.length() + 1, end));
     }
 

@@ -1,13 +1,14 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.manifest.ConfigFiles;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
 import io.jenkins.plugins.greyrelease.release.Configuration;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.remote.PinnedDigests;
 import io.jenkins.plugins.greyrelease.release.template.ConfigReferences;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepEnvironment;
@@ -80,16 +81,16 @@ final class ConfigSelection {
                         .toList());
     }
 
-    /** The files that the new manifest, or else a Deployment in one of the clusters, reads by name. */
+    /** The files that the new manifest, or else the workload in one of the clusters, reads by name. */
     private CompletableFuture<Set<String>> readByName() {
         if (withAllFiles.change().code().orElse(null) instanceof Change.Manifest manifest) {
-            return CompletableFuture.completedFuture(readByName(Stream.of(manifest.deployment())));
+            return CompletableFuture.completedFuture(readByName(Stream.of(manifest.workload())));
         }
         return Futures.all(withAllFiles.clusters().stream()
                         .flatMap(name -> host.fleet().member(name).stream())
                         .filter(member -> member.allows(withAllFiles.namespace()))
                         .map(member -> member.cluster()
-                                .get(Kind.DEPLOYMENT, withAllFiles.namespace(), withAllFiles.app())
+                                .get(WorkloadStrategies.DEFAULT.kind(), withAllFiles.namespace(), withAllFiles.app())
                                 // Preflight reads the Deployment again. It reports the error, or a file that is
                                 // missing.
                                 .handle((deployment, failure) -> Optional.ofNullable(deployment)))
@@ -97,10 +98,10 @@ final class ConfigSelection {
                 .thenApply(all -> readByName(all.stream().flatMap(Optional::stream)));
     }
 
-    private Set<String> readByName(Stream<Deployment> deployments) {
-        return deployments
+    private Set<String> readByName(Stream<HasMetadata> workloads) {
+        return workloads
                 .flatMap(each ->
-                        ConfigReferences.readByName(each.getSpec().getTemplate(), config, withAllFiles.app()).stream())
+                        ConfigReferences.readByName(WorkloadFields.template(each), config, withAllFiles.app()).stream())
                 .collect(Collectors.toSet());
     }
 

@@ -1,11 +1,10 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
-import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
 import io.jenkins.plugins.greyrelease.release.PodImages;
@@ -13,15 +12,16 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
 import io.jenkins.plugins.greyrelease.release.RollbackTarget;
-import io.jenkins.plugins.greyrelease.release.snapshot.PreflightObjects;
 import io.jenkins.plugins.greyrelease.release.state.AppRecord;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.version.ClusterHistory;
 import io.jenkins.plugins.greyrelease.release.version.RevisionHistory;
 import io.jenkins.plugins.greyrelease.release.version.UndoPlan;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.step.ClusterChoice;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
@@ -108,7 +108,7 @@ final class ReleaseUndo {
      * or is still rolling back the release that it interrupted.
      */
     private Optional<ReleaseRun> resumed(ReleaseSpec spec, List<Reading> readings) {
-        List<Deployment> locked = histories(readings).stream()
+        List<HasMetadata> locked = histories(readings).stream()
                 .filter(each -> spec.clusters().contains(each.cluster()))
                 .map(ClusterHistory::stable)
                 .filter(each -> !Workloads.label(each, ReleaseLabels.RELEASE).isEmpty())
@@ -235,7 +235,8 @@ final class ReleaseUndo {
 
     private CompletableFuture<Reading> read(FleetMember member) {
         String name = member.name();
-        return KubeCalls.find(member.cluster(), Kind.DEPLOYMENT, args.namespace(), args.app())
+        return WorkloadStrategies.DEFAULT
+                .find(member.cluster(), args.namespace(), args.app())
                 .thenCompose(
                         stable -> stable.map(found -> history(member, found).thenApply(Optional::of))
                                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())))
@@ -247,14 +248,15 @@ final class ReleaseUndo {
                                 Optional.of(KubeCalls.cause(name, "read the history of " + args.app(), failure))));
     }
 
-    private CompletableFuture<ClusterHistory> history(FleetMember member, Deployment stable) {
+    private CompletableFuture<ClusterHistory> history(FleetMember member, HasMetadata stable) {
         Cluster cluster = member.cluster();
-        return cluster.list(Kind.REPLICA_SET, args.namespace(), Selector.EVERYTHING)
+        return WorkloadStrategies.DEFAULT
+                .revisions(cluster, args.namespace())
                 .thenCombine(
                         KubeCalls.find(cluster, Kind.CONFIG_MAP, args.namespace(), ReleaseLabels.own(args.app())),
-                        (sets, record) -> new ClusterHistory(
+                        (revisions, record) -> new ClusterHistory(
                                 stable,
-                                RevisionHistory.of(member.name(), stable, PreflightObjects.owned(stable, sets.items())),
+                                RevisionHistory.of(member.name(), stable, WorkloadRevision.ownedBy(stable, revisions)),
                                 record.map(AppRecord::of).orElse(AppRecord.NONE)));
     }
 

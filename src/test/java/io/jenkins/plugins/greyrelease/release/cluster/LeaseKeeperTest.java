@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.release.SkewedClock;
 import io.jenkins.plugins.greyrelease.release.Specs;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.ProcessProof;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
@@ -43,7 +44,8 @@ class LeaseKeeperTest {
                 new Informers(clock, ids),
                 Extensions.INCLUDED,
                 holder,
-                proof);
+                proof,
+                WorkloadStrategies.DEFAULT);
         return new LeaseKeeper(line, Specs.of("cart").build(), holder, engine, clock::execute);
     }
 

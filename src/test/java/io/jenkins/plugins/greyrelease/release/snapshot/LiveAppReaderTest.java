@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.Run;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.traffic.TrafficObjects;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.simulator.fault.Fault;
 import io.jenkins.plugins.greyrelease.simulator.fault.PortCall;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ class LiveAppReaderTest {
         assertThat(objects.canary()).isEmpty();
         assertThat(objects.pods()).hasSize(3).allMatch(pod -> "cart"
                 .equals(pod.getMetadata().getLabels().get("app")));
-        assertThat(objects.replicaSets())
+        assertThat(objects.revisions())
                 .extracting(each -> each.getMetadata().getName())
                 .containsExactly(set().getMetadata().getName());
         assertThat(objects.services())
@@ -61,13 +62,13 @@ class LiveAppReaderTest {
     void findsAParkedReplicaSetThatTheSelectorCannot() {
         AppObjects known = known();
         park();
-        assertThat(read(known).replicaSets()).hasSize(1).allMatch(Workloads::isParked);
+        assertThat(read(known).revisions()).hasSize(1).allMatch(Workloads::isParked);
     }
 
     @Test
     void findsAReplicaSetWithoutLabelsThatOwnsPodsOfTheApp() {
         ReplicaSet parked = park();
-        assertThat(read(NOTHING).replicaSets())
+        assertThat(read(NOTHING).revisions())
                 .extracting(each -> each.getMetadata().getUid())
                 .containsExactly(parked.getMetadata().getUid());
     }
@@ -117,7 +118,9 @@ class LiveAppReaderTest {
     private AppObjects read(AppObjects known) {
         rig.ports.get("c1").begin(Fault.always(call -> calls.add(call) && false, Fault.serverError()));
         var selector = rig.stable("c1", "cart").getSpec().getSelector();
-        var reading = new LiveAppReader(rig.ports.get("c1"), Run.terms("cart:v2", 1, 0), selector).read(known);
+        var reading = new LiveAppReader(
+                        WorkloadStrategies.DEFAULT, rig.ports.get("c1"), Run.terms("cart:v2", 1, 0), selector)
+                .read(known);
         rig.until(reading::isDone);
         return reading.join();
     }

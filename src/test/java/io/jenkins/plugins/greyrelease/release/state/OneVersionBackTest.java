@@ -10,7 +10,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases;
 import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.release.Specs;
-import io.jenkins.plugins.greyrelease.release.preflight.ReleaseForecast;
+import io.jenkins.plugins.greyrelease.release.fleet.ReleaseForecast;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.jenkins.plugins.greyrelease.release.Specs;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,13 +45,17 @@ class SurgeLimitsTest {
         if (unavailable != null) {
             spec.maxUnavailable(unavailable);
         }
-        assertThat(SurgeLimits.of(spec.build(), stable)).isEqualTo(new SurgeLimits(agreed, missing));
+        assertThat(WorkloadStrategies.DEFAULT.limits(spec.build(), stable).surgeLimits())
+                .isEqualTo(new SurgeLimits(agreed, missing));
     }
 
     @Test
     void aDeploymentWithoutAStrategyHasTheDefaultsOfKubernetes() {
         Deployment plain = new DeploymentBuilder().withNewSpec().endSpec().build();
-        assertThat(SurgeLimits.of(Specs.of("cart").build(), plain)).isEqualTo(new SurgeLimits("25%", "0"));
+        assertThat(WorkloadStrategies.DEFAULT
+                        .limits(Specs.of("cart").build(), plain)
+                        .surgeLimits())
+                .isEqualTo(new SurgeLimits("25%", "0"));
     }
 
     private static IntOrString amount(String text) {

@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Patch;
 import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.release.StoredCluster;
+import io.jenkins.plugins.greyrelease.release.workload.deployment.SpoiledModes;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import java.time.Duration;
 import java.util.List;

@@ -1,0 +1,172 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.release.state.FileModes;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Json;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+
+/**
+ * File modes of a Deployment's volumes that a release of version {@code da4ad3d} wrote wrongly: see {@link FileModes}.
+ *
+ * @param release that is under way; empty: none is
+ * @param changes such as {@code volume keys: 0004, it was 0770}
+ * @param patch corrects them, as a JSON Patch of the Deployment; the API server refuses it if the volumes have changed
+ *     by then
+ */
+public record SpoiledModes(String namespace, String app, String release, List<String> changes, String patch) {
+    private static final String APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+    private static final String VOLUMES = "/spec/template/spec/volumes/";
+
+    public SpoiledModes {
+        changes = List.copyOf(changes);
+    }
+
+    /**
+     * Finds such Deployments.
+     *
+     * @param namespace null for all
+     * @return fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}
+     */
+    public static CompletableFuture<List<SpoiledModes>> find(Cluster cluster, String namespace) {
+        return cluster.list(Kind.DEPLOYMENT, namespace, Selector.EVERYTHING)
+                .thenCombine(
+                        cluster.list(Kind.REPLICA_SET, namespace, Selector.EVERYTHING),
+                        (deployments, sets) -> deployments.items().stream()
+                                .flatMap(each -> of(each, sets.items()).stream())
+                                .toList());
+    }
+
+    /**
+     * The wrong modes of one Deployment. The right ones come from the newest ReplicaSet that has them, else from the
+     * annotation of {@code kubectl apply}. A release that ended has written all ReplicaSets again: if neither has the
+     * right mode, one that hardly anybody wants is taken for a misread one.
+     */
+    static Optional<SpoiledModes> of(Deployment deployment, List<ReplicaSet> sets) {
+        List<ReplicaSet> owned = sets.stream()
+                .filter(set -> Workloads.owns(deployment, set))
+                .sorted(Comparator.comparingLong(Deployments::revision).reversed())
+                .toList();
+        JsonNode volumes = volumes(deployment.getSpec().getTemplate());
+        Map<String, Integer> right = new TreeMap<>();
+        owned.forEach(set -> compare(volumes, volumes(set.getSpec().getTemplate()), right));
+        compare(volumes, applied(deployment), right);
+        Map<String, Integer> likely = new TreeMap<>();
+        String handedOver = Pattern.quote(deployment.getMetadata().getName()) + "-[a-z0-9]{5}-[a-z0-9]+";
+        if (owned.stream().anyMatch(set -> set.getMetadata().getName().matches(handedOver))) {
+            doubtful("", volumes, likely);
+            likely.keySet().removeAll(right.keySet());
+        }
+        return right.isEmpty() && likely.isEmpty()
+                ? Optional.empty()
+                : Optional.of(of(deployment, volumes, right, likely));
+    }
+
+    private static SpoiledModes of(
+            Deployment deployment, JsonNode volumes, Map<String, Integer> right, Map<String, Integer> likely) {
+        List<String> changes = new ArrayList<>();
+        ArrayNode patch = Json.createArrayNode();
+        Map<String, Integer> all = new TreeMap<>(right);
+        all.putAll(likely);
+        all.forEach((path, mode) -> {
+            JsonNode volume = volumes.path(Integer.parseInt(path.substring(1, path.indexOf('/', 1))));
+            changes.add("volume %s: %04o, it was %s%04o"
+                    .formatted(
+                            volume.path("name").asText(),
+                            volumes.at(path).intValue(),
+                            right.containsKey(path) ? "" : "probably ",
+                            mode));
+            String place = VOLUMES + path.substring(1);
+            patch.addObject().put("op", "test").put("path", place).set("value", volumes.at(path));
+            patch.addObject().put("op", "replace").put("path", place).put("value", mode);
+        });
+        return new SpoiledModes(
+                deployment.getMetadata().getNamespace(),
+                deployment.getMetadata().getName(),
+                Workloads.label(deployment, ReleaseLabels.RELEASE),
+                changes,
+                patch.toString());
+    }
+
+    private static JsonNode applied(Deployment deployment) {
+        Map<String, String> annotations = deployment.getMetadata().getAnnotations();
+        try {
+            return Json.readTree(annotations == null ? "{}" : annotations.getOrDefault(APPLIED, "{}"))
+                    .at("/spec/template/spec/volumes");
+        } catch (JsonProcessingException e) {
+            // somebody edited the annotation: as if there were none
+            return Json.createArrayNode();
+        }
+    }
+
+    private static void doubtful(String path, JsonNode now, Map<String, Integer> likely) {
+        for (int i = 0; i < (now.isArray() ? now.size() : 0); i++) {
+            doubtful(path + "/" + i, now.get(i), likely);
+        }
+        now.properties().forEach(field -> {
+            String place = path + "/" + field.getKey();
+            if (!FileModes.FIELDS.contains(field.getKey())) {
+                doubtful(place, field.getValue(), likely);
+            } else if (field.getValue().isInt()
+                    && FileModes.mayBeMisread(field.getValue().intValue())) {
+                likely.put(place, FileModes.likely(field.getValue().intValue()));
+            }
+        });
+    }
+
+    private static JsonNode volumes(PodTemplateSpec template) {
+        return Json.valueToTree(template.getSpec().getVolumes());
+    }
+
+    private static void compare(JsonNode now, JsonNode before, Map<String, Integer> right) {
+        for (int i = 0; i < now.size(); i++) {
+            for (JsonNode old : before) {
+                if (withoutModes(old).equals(withoutModes(now.get(i)))) {
+                    compare("/" + i, now.get(i), old, right);
+                }
+            }
+        }
+    }
+
+    /** Compares two volumes that differ only in their modes. */
+    private static void compare(String path, JsonNode now, JsonNode before, Map<String, Integer> right) {
+        if (now.isArray()) {
+            for (int i = 0; i < now.size(); i++) {
+                compare(path + "/" + i, now.get(i), before.path(i), right);
+            }
+        }
+        now.properties().forEach(field -> {
+            JsonNode old = before.path(field.getKey());
+            String place = path + "/" + field.getKey();
+            if (!FileModes.FIELDS.contains(field.getKey())) {
+                compare(place, field.getValue(), old, right);
+            } else if (old.isInt() && FileModes.spoiled(field.getValue().intValue(), old.intValue())) {
+                right.putIfAbsent(place, old.intValue());
+            }
+        });
+    }
+
+    private static JsonNode withoutModes(JsonNode volume) {
+        JsonNode copy = volume.deepCopy();
+        FileModes.FIELDS.forEach(
+                field -> copy.findParents(field).forEach(parent -> ((ObjectNode) parent).remove(field)));
+        return copy;
+    }
+}

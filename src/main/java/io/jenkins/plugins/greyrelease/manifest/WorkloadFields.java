@@ -1,0 +1,34 @@
+package io.jenkins.plugins.greyrelease.manifest;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+
+/** Reads the fields that have the same name in all workloads of the API group {@code apps}. */
+public final class WorkloadFields {
+    private WorkloadFields() {}
+
+    public static PodTemplateSpec template(HasMetadata workload) {
+        return (PodTemplateSpec) spec(workload, "template");
+    }
+
+    /** A copy with another pod template. It shares everything else with the original. */
+    public static <T extends HasMetadata> T withTemplate(T workload, PodTemplateSpec template) {
+        return ObjectShape.with(
+                workload, "spec", ObjectShape.with(ObjectShape.get(workload, "spec"), "template", template));
+    }
+
+    public static LabelSelector selector(HasMetadata workload) {
+        return (LabelSelector) spec(workload, "selector");
+    }
+
+    public static int readyReplicas(HasMetadata workload) {
+        Object status = ObjectShape.get(workload, "status");
+        return status != null && ObjectShape.get(status, "readyReplicas") instanceof Integer ready ? ready : 0;
+    }
+
+    /** A field of {@code spec}; null if it is not set. */
+    public static Object spec(HasMetadata workload, String field) {
+        return ObjectShape.get(ObjectShape.get(workload, "spec"), field);
+    }
+}

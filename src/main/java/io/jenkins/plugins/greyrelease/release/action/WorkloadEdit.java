@@ -1,0 +1,68 @@
+package io.jenkins.plugins.greyrelease.release.action;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
+import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Builds a single write that changes the labels of a workload. Does not modify the given object. */
+public class WorkloadEdit {
+    private final Kind<HasMetadata> kind;
+    private final HasMetadata seen;
+    private final Map<String, String> labels = new LinkedHashMap<>();
+    private ReleaseEvent.Kind says = ReleaseEvent.Kind.WROTE;
+
+    /** @param seen the workload as it was read */
+    public WorkloadEdit(Kind<HasMetadata> kind, HasMetadata seen) {
+        this.kind = kind;
+        this.seen = seen;
+        if (seen.getMetadata().getLabels() != null) {
+            labels.putAll(seen.getMetadata().getLabels());
+        }
+    }
+
+    public WorkloadEdit label(String key, String value) {
+        labels.put(key, value);
+        return this;
+    }
+
+    public WorkloadEdit label(String key, int value) {
+        return label(key, Integer.toString(value));
+    }
+
+    public WorkloadEdit without(String key) {
+        labels.remove(key);
+        return this;
+    }
+
+    /** Removes everything that a release added. */
+    public WorkloadEdit clean() {
+        labels.keySet().removeIf(key -> key.startsWith(ReleaseLabels.MANAGER + "/") && !ReleaseLabels.isDrains(key));
+        return this;
+    }
+
+    /** The kind of event that reports the write. */
+    public WorkloadEdit says(ReleaseEvent.Kind event) {
+        says = event;
+        return this;
+    }
+
+    /** The edited workload. It shares everything that is unchanged with the one that was read. */
+    public HasMetadata edited() {
+        return ObjectShape.with(
+                seen, "metadata", ObjectShape.with(seen.getMetadata(), "labels", new LinkedHashMap<>(labels)));
+    }
+
+    /** A write that may be decided from caches. */
+    public RolloutAction.Update<HasMetadata> write(String why) {
+        return new RolloutAction.Update<>(kind, seen, edited(), why, false, says);
+    }
+
+    /** A write that must be decided again on a live read. */
+    public RolloutAction.Update<HasMetadata> writeLive(String why) {
+        return new RolloutAction.Update<>(kind, seen, edited(), why, true, says);
+    }
+}

@@ -1,0 +1,180 @@
+package io.jenkins.plugins.greyrelease.release.fleet;
+
+import io.jenkins.plugins.greyrelease.extension.Extensions;
+import io.jenkins.plugins.greyrelease.image.Registries;
+import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
+import io.jenkins.plugins.greyrelease.kube.informer.Informers;
+import io.jenkins.plugins.greyrelease.plan.Plan;
+import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.RunningVersion;
+import io.jenkins.plugins.greyrelease.release.decide.RemainingChecks;
+import io.jenkins.plugins.greyrelease.release.preflight.ConfigChanges;
+import io.jenkins.plugins.greyrelease.release.preflight.ImageChanges;
+import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
+import io.jenkins.plugins.greyrelease.release.preflight.ReleaseRemarks;
+import io.jenkins.plugins.greyrelease.release.preflight.ReleaseStart;
+import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
+import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
+import io.jenkins.plugins.greyrelease.runtime.Ids;
+import io.jenkins.plugins.greyrelease.runtime.ProcessProof;
+import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * What a release would do if it began now: the plan for the present pods of the clusters, after the same preflight.
+ * Nothing is changed anywhere: writes are dry runs on the servers.
+ *
+ * @param plan the plan; its hash is that of the release; empty if it would be refused
+ * @param underWay id of the release that this one would continue; empty: it would be a new one
+ * @param remarks the version that a rollback leads to; clusters that pull the new images from another registry than the
+ *     named one, that allow missing pods, or that differ from the manifest outside the pod template
+ * @param fromElsewhere images of another repository than those that run, or without a tag
+ * @param unproven what could not be checked and would not stop the release
+ * @param checksLeft see {@code Release.checksLeft}
+ * @param already clusters that run the new version
+ * @param problems why the release would not begin
+ * @param answered whether all clusters answered without an error
+ * @param running what each cluster runs now
+ */
+public record ReleaseForecast(
+        Optional<Plan> plan,
+        String underWay,
+        List<String> remarks,
+        List<String> fromElsewhere,
+        List<String> unproven,
+        List<String> checksLeft,
+        List<String> already,
+        List<String> problems,
+        boolean answered,
+        Map<String, RunningVersion> running) {
+    public ReleaseForecast {
+        remarks = List.copyOf(remarks);
+        fromElsewhere = List.copyOf(fromElsewhere);
+        unproven = List.copyOf(unproven);
+        checksLeft = List.copyOf(checksLeft);
+        already = List.copyOf(already);
+        problems = List.copyOf(problems);
+        running = Map.copyOf(running);
+    }
+
+    /** Asks clusters and registries; never fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}. */
+    public static CompletableFuture<ReleaseForecast> of(
+            Fleet fleet, Registries registries, ReleaseSpec spec, Scheduler scheduler, Ids ids, Extensions extensions) {
+        ProcessContext engine = new ProcessContext(
+                () -> fleet,
+                () -> registries,
+                scheduler,
+                ids,
+                new Informers(scheduler, ids),
+                extensions,
+                "plan",
+                ProcessProof.NONE,
+                WorkloadStrategies.DEFAULT);
+        return new ReleaseStart(engine, spec, ids.next(5), false).open().thenCompose(result -> {
+            if (!(result instanceof ReleaseStart.Result.Missed missed)) {
+                return withConfig(result);
+            }
+            String remark = String.join(", ", missed.clusters()) + ": what is left there of release " + missed.release()
+                    + ", which ended without it, is rolled back first; then it gets the same";
+            return new ReleaseStart(engine, spec.without(missed.clusters()), ids.next(5), false)
+                    .open()
+                    .thenCompose(ReleaseForecast::withConfig)
+                    .thenApply(others -> others.with(List.of(remark)));
+        });
+    }
+
+    /** With the lines in which the configuration changes. */
+    private static CompletableFuture<ReleaseForecast> withConfig(ReleaseStart.Result result) {
+        return result instanceof ReleaseStart.Result.Open open
+                ? ConfigChanges.of(open.state().spec(), open.places().values()).thenApply(lines -> of(result)
+                        .with(lines.stream()
+                                .map(line -> "new configuration: " + line)
+                                .toList()))
+                : CompletableFuture.completedFuture(of(result));
+    }
+
+    private ReleaseForecast with(List<String> first) {
+        return new ReleaseForecast(
+                plan,
+                underWay,
+                Stream.concat(first.stream(), remarks.stream()).toList(),
+                fromElsewhere,
+                unproven,
+                checksLeft,
+                already,
+                problems,
+                answered,
+                running);
+    }
+
+    private static ReleaseForecast of(ReleaseStart.Result result) {
+        if (result instanceof ReleaseStart.Result.Open open) {
+            List<String> already = open.places().values().stream()
+                    .filter(RolloutContext::already)
+                    .map(RolloutContext::name)
+                    .toList();
+            return new ReleaseForecast(
+                    Optional.of(open.state().plan()),
+                    open.attached() ? open.release() : "",
+                    remarks(open),
+                    open.attached()
+                            ? List.of()
+                            : ImageChanges.fromElsewhere(open.places().values()),
+                    open.places().values().stream()
+                            .flatMap(place -> place.unproven().stream().map(text -> place.name() + ": " + text))
+                            .toList(),
+                    RemainingChecks.words(open.state()),
+                    already,
+                    List.of(),
+                    true,
+                    running(open));
+        }
+        if (result instanceof ReleaseStart.Result.Refused no) {
+            return refused(no.problems(), true);
+        }
+        return result instanceof ReleaseStart.Result.Busy busy
+                ? refused(busy.problems(), true)
+                : refused(((ReleaseStart.Result.Unanswered) result).problems(), false);
+    }
+
+    /** What each cluster runs when a release is opened. */
+    public static Map<String, RunningVersion> running(ReleaseStart.Result.Open open) {
+        Map<String, RunningVersion> running = new TreeMap<>();
+        open.places().forEach((name, place) -> (place.already() ? place.fresh() : place.old())
+                .ifPresent(template -> running.put(
+                        name, new RunningVersion(PodImages.of(template), TemplateHash.of(template), place.routes()))));
+        return running;
+    }
+
+    /** Remarks; for a rollback, the chosen version comes first. */
+    private static List<String> remarks(ReleaseStart.Result.Open open) {
+        ReleaseSpec spec = open.state().spec();
+        Stream<String> chosen = spec.change() instanceof ReleaseSpec.Change.Earlier
+                ? Stream.of(PlanBinding.change(spec.change()), open.nothing()).filter(text -> !text.isEmpty())
+                : Stream.empty();
+        return Stream.concat(chosen, ReleaseRemarks.of(spec, open.places().values()).stream())
+                .toList();
+    }
+
+    private static ReleaseForecast refused(List<String> problems, boolean answered) {
+        return new ReleaseForecast(
+                Optional.empty(),
+                "",
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                problems,
+                answered,
+                Map.of());
+    }
+}

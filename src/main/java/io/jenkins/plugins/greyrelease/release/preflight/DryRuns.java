@@ -1,0 +1,22 @@
+package io.jenkins.plugins.greyrelease.release.preflight;
+
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+
+/** Reports the results of server-side dry runs. */
+public final class DryRuns {
+    private DryRuns() {}
+
+    /** The problem for a rejected dry run. Throws if the failure is transient. */
+    public static List<String> refused(Cluster cluster, String what, Throwable failure) {
+        KubeException cause = KubeCalls.cause(cluster.name(), what, failure);
+        if (cause.passing()) {
+            throw new CompletionException(cause);
+        }
+        return List.of("the API server refuses to " + what + " (" + cause.getMessage()
+                + "); change what it objects to, or the rule that forbids it");
+    }
+}

@@ -1,0 +1,36 @@
+package io.jenkins.plugins.greyrelease.release.snapshot;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
+import io.jenkins.plugins.greyrelease.release.traffic.Neighbour;
+import io.jenkins.plugins.greyrelease.release.traffic.Track;
+import java.util.List;
+
+/** How one kind of workload stores its revisions and owns its pods. All methods are pure. */
+public interface WorkloadModel {
+    Kind<HasMetadata> kind();
+
+    /** The kind in which the workload's controller keeps its history. */
+    Kind<HasMetadata> revisionKind();
+
+    /** The label that tells the pods of different revisions apart. */
+    String revisionLabel();
+
+    /** Reads an object of {@link #revisionKind}. */
+    WorkloadRevision revision(HasMetadata object);
+
+    /** The value of {@link #revisionLabel} on the pods of one version; empty if that version has no revision. */
+    String hash(AppObjects objects, RolloutTerms terms, Track track);
+
+    PodCounts count(AppSnapshot seen, RolloutTerms terms);
+
+    /**
+     * The other workloads to which these revisions and pods belong.
+     *
+     * @param own the names of the app's workload and of its canary
+     */
+    List<Neighbour> neighbours(List<? extends HasMetadata> revisions, List<Pod> pods, List<String> own);
+}

@@ -1,0 +1,210 @@
+package io.jenkins.plugins.greyrelease.release.template;
+
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
+import io.jenkins.plugins.greyrelease.http.HttpFailure;
+import io.jenkins.plugins.greyrelease.image.Descriptor;
+import io.jenkins.plugins.greyrelease.image.ImageRef;
+import io.jenkins.plugins.greyrelease.image.Registries;
+import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.RegistrySpec;
+import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Finds the registry from which each cluster pulls an image. An image of a configured registry that is named by digest
+ * is the same image in every registry that has it, so a cluster pulls it from the registry of its own data centre:
+ * under the same path, by the same digest. Any other image is pulled as it is written, and so are all images in a data
+ * centre without a registry.
+ *
+ * <p>Example: {@code harbor.test/shop/cart:2@sha256:ab…} is {@code harbor.gd9/shop/cart:2@sha256:ab…} in a cluster of
+ * gd9.
+ *
+ * <p>A release does not begin if a registry lacks an image, or does not answer. One exception: if the app ran the image
+ * before, a registry that does not answer only causes a warning. People often roll back while more than the app is
+ * broken, and nodes may still have the image.
+ *
+ * <p>Thread-safe. Each registry is asked about an image once; create a new instance to ask again.
+ */
+public final class ImageSources {
+    /** How long to wait for an answer about an image that ran before: a rollback is urgent. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private final Registries registries;
+    private final Scheduler scheduler;
+    private final Map<ImageRef, CompletableFuture<Answer>> answers = new ConcurrentHashMap<>();
+
+    public ImageSources(Registries registries, Scheduler scheduler) {
+        this.registries = registries;
+        this.scheduler = scheduler;
+    }
+
+    /**
+     * The registries' answers about the images of a template.
+     *
+     * @param lacks every reason why the new pods could not get theirs
+     * @param unproven what could not be checked and does not stop the release, because the image ran before
+     */
+    public record Answer(List<String> lacks, List<String> unproven) {
+        static final Answer GOOD = new Answer(List.of(), List.of());
+
+        public Answer {
+            lacks = List.copyOf(lacks);
+            unproven = List.copyOf(unproven);
+        }
+
+        Answer and(Answer other) {
+            return new Answer(joined(lacks, other.lacks), joined(unproven, other.unproven));
+        }
+
+        private static List<String> joined(List<String> some, List<String> more) {
+            return Stream.concat(some.stream(), more.stream()).toList();
+        }
+
+        /** The answer for an image that did not run before: what could not be checked is a problem too. */
+        private Answer held() {
+            return new Answer(joined(lacks, unproven), List.of());
+        }
+    }
+
+    /**
+     * The specification with the image references of this cluster. Plan and hash are still those of the original one.
+     */
+    public ReleaseSpec in(ClusterSpec cluster, ReleaseSpec spec) {
+        return spec.with(spec.change().withImages(image -> reference(cluster, image)));
+    }
+
+    /** The reference by which pods of this cluster pull an image. */
+    public String reference(ClusterSpec cluster, String image) {
+        return configured(image)
+                .filter(written -> written.digest().isPresent())
+                .map(written -> of(cluster, written)
+                        .filter(own -> !own.isNowhere())
+                        .map(own -> written.in(own.host()).toString())
+                        .orElse(image))
+                .orElse(image);
+    }
+
+    /**
+     * Why the cluster's registry for these images is unknown: the address configured for its data centre is not valid.
+     * Empty: it is known.
+     */
+    public Optional<String> unknown(ClusterSpec cluster, ReleaseSpec spec) {
+        return spec.change().images().stream()
+                .flatMap(image -> configured(image).stream())
+                .filter(written -> written.digest().isPresent())
+                .flatMap(written -> of(cluster, written).stream())
+                .filter(RegistrySpec::isNowhere)
+                .findFirst()
+                .flatMap(own ->
+                        own.wrong().map(wrong -> "registry " + own.name() + " of its data centre " + wrong.words()));
+    }
+
+    /**
+     * The registry of the cluster's data centre: the one that the image names, if it serves that data centre, else the
+     * first one.
+     */
+    private Optional<RegistrySpec> of(ClusterSpec cluster, ImageRef written) {
+        if (cluster.idc().isEmpty()) {
+            return Optional.empty();
+        }
+        return registries
+                .byHost(written.registry())
+                .filter(named -> named.spec().idc().equals(cluster.idc()))
+                .or(() -> registries.ofIdc(cluster.idc()))
+                .map(Registries.Member::spec);
+    }
+
+    /** The image, if its registry is configured. */
+    private Optional<ImageRef> configured(String image) {
+        return ImageRef.parse(image)
+                .filter(ref -> registries.byHost(ref.registry()).isPresent());
+    }
+
+    /**
+     * Asks the registries whether they have the images that a cluster does not run yet.
+     *
+     * @param wanted the new template as it is in the cluster, see {@link #in}
+     * @param runs the template of now
+     * @param before images that ran there at some time
+     * @return never fails
+     */
+    public CompletableFuture<Answer> of(PodTemplateSpec wanted, PodTemplateSpec runs, Set<String> before) {
+        List<String> known = PodImages.of(runs);
+        CompletableFuture<Answer> all = CompletableFuture.completedFuture(Answer.GOOD);
+        for (String image : PodImages.of(wanted)) {
+            Optional<ImageRef> asked = configured(image).filter(ref -> !known.contains(image));
+            if (asked.isPresent()) {
+                CompletableFuture<Answer> answer = answers.computeIfAbsent(asked.get(), this::ask);
+                all = all.thenCombine(
+                        before.contains(image) ? soon(asked.get(), answer) : answer.thenApply(Answer::held),
+                        Answer::and);
+            }
+        }
+        return all;
+    }
+
+    /** Why pods of a template could not get their images, none of which needs to be on any node. Never fails. */
+    public CompletableFuture<List<String>> lacks(PodTemplateSpec template) {
+        PodTemplateSpec nothing =
+                new PodTemplateSpecBuilder().withNewSpec().endSpec().build();
+        return of(template, nothing, Set.of()).thenApply(Answer::lacks);
+    }
+
+    private CompletableFuture<Answer> soon(ImageRef image, CompletableFuture<Answer> answer) {
+        CompletableFuture<Answer> soon = answer.thenApply(found -> found);
+        Registries.Member member = registries.byHost(image.registry()).orElseThrow();
+        Scheduler.Timer timer = scheduler.after(
+                PATIENCE,
+                () -> soon.complete(unknown(image, member, "no answer within " + PATIENCE.toSeconds() + " s")));
+        return soon.whenComplete((found, failure) -> timer.cancel())
+                .thenApply(found -> new Answer(
+                        found.lacks(),
+                        found.unproven().stream()
+                                .map(text ->
+                                        text + "; it ran here before, so nodes may have it still: goes on, and pods"
+                                                + " that have to pull it will wait until the registry answers")
+                                .toList()));
+    }
+
+    private CompletableFuture<Answer> ask(ImageRef image) {
+        Registries.Member member = registries.byHost(image.registry()).orElseThrow();
+        return member.registry()
+                .resolve(image.repository(), image.reference())
+                .handle((found, failure) -> failure == null
+                        ? missing(image, member, found)
+                        : unknown(image, member, HttpFailure.words(failure)));
+    }
+
+    private static Answer unknown(ImageRef image, Registries.Member member, String why) {
+        return new Answer(
+                List.of(),
+                List.of("whether " + words(member) + " has " + image.repository() + " " + image.reference()
+                        + " could not be found out: " + why));
+    }
+
+    private static Answer missing(ImageRef image, Registries.Member member, Optional<Descriptor> found) {
+        if (found.isPresent()) {
+            return Answer.GOOD;
+        }
+        return new Answer(
+                List.of(words(member) + " does not have " + image
+                        + ", so no pod could start with it; bring it there (harborSync with to: '" + member.name()
+                        + "')"),
+                List.of());
+    }
+
+    private static String words(Registries.Member member) {
+        String idc = member.spec().idc();
+        return "registry " + member.name() + (idc.isEmpty() ? "" : " of data centre " + idc);
+    }
+}

@@ -1,0 +1,222 @@
+package io.jenkins.plugins.greyrelease.release.workload;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress;
+import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
+import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
+import io.jenkins.plugins.greyrelease.release.state.PauseReason;
+import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
+import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
+import io.jenkins.plugins.greyrelease.release.state.SurgeLimits;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.template.LastApplied;
+import io.jenkins.plugins.greyrelease.release.template.UnappliedFields;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a release knows about one of its clusters when it begins or goes on.
+ *
+ * @param member the cluster as it was configured when the release began or went on
+ * @param selector of the app's pods
+ * @param fresh the new template; empty if it is unknown and not needed
+ * @param old the template before; empty if it is not in the history
+ * @param limits the numbers agreed
+ * @param standing how far the release is there
+ * @param pods those that it had when a process went on with the release; empty: it was not under way there
+ * @param check the highest batch that has started, and what its check has achieved
+ * @param already whether the new version ran there before the release began
+ * @param pause why the release is paused, from the labels; empty: it is not
+ * @param backAll whether its labels say that the whole release rolls back
+ * @param refusal why preflight refuses this cluster while the release is under way elsewhere; empty: it does not
+ * @param unproven what preflight could not check and went on without
+ * @param notApplied fields outside the pod template that differ between the manifest and this cluster
+ * @param routes the routes and Services that the release will change; empty if it has already started here
+ */
+public record RolloutContext(
+        FleetMember member,
+        LabelSelector selector,
+        Optional<PodTemplateSpec> fresh,
+        Optional<PodTemplateSpec> old,
+        PreflightResult.Limits limits,
+        RolloutProgress standing,
+        Optional<PodCounts> pods,
+        CheckProgress check,
+        boolean already,
+        Optional<PauseReason> pause,
+        boolean backAll,
+        List<String> refusal,
+        List<String> unproven,
+        UnappliedFields notApplied,
+        List<String> routes) {
+    public RolloutContext {
+        refusal = List.copyOf(refusal);
+        unproven = List.copyOf(unproven);
+        routes = List.copyOf(routes);
+    }
+
+    /** A cluster that has not begun and may. */
+    public static RolloutContext ready(FleetMember member, ReleaseSpec spec, PreflightResult.Ready ready) {
+        HasMetadata stable = ready.stable();
+        return untouched(
+                        member,
+                        WorkloadFields.selector(stable),
+                        Optional.of(ready.template()),
+                        Optional.of(WorkloadFields.template(stable)),
+                        ready.limits(),
+                        List.of())
+                .with(
+                        ready.unproven(),
+                        UnappliedFields.of(spec.change(), stable, ready.limits().desired(), ready.autoscaler()),
+                        ready.routes());
+    }
+
+    /** A cluster that has not begun and may not, while the release is under way elsewhere. */
+    public static RolloutContext refused(
+            WorkloadStrategy strategy, FleetMember member, ReleaseSpec spec, PreflightResult.Refused no) {
+        return untouched(
+                member,
+                no.stable().map(WorkloadFields::selector).orElse(new LabelSelector()),
+                Optional.empty(),
+                Optional.empty(),
+                no.stable().map(stable -> strategy.limits(spec, stable)).orElseGet(() -> noPods(spec)),
+                no.problems());
+    }
+
+    private static PreflightResult.Limits noPods(ReleaseSpec spec) {
+        return new PreflightResult.Limits(
+                0,
+                false,
+                new SurgeLimits(
+                        spec.limits().maxSurge().orElse("0"),
+                        spec.limits().maxUnavailable().orElse("0")),
+                Duration.ZERO,
+                Integer.MAX_VALUE);
+    }
+
+    /** A cluster that does not answer while the release rolls back in the others. Its state is unknown. */
+    public static RolloutContext silent(FleetMember member, ReleaseSpec spec, String why) {
+        return new RolloutContext(
+                member,
+                new LabelSelector(),
+                Optional.empty(),
+                Optional.empty(),
+                noPods(spec),
+                RolloutProgress.unreachable(member.name()),
+                Optional.empty(),
+                CheckProgress.NONE,
+                false,
+                Optional.empty(),
+                false,
+                List.of(why),
+                List.of(),
+                UnappliedFields.NOTHING,
+                List.of());
+    }
+
+    /** The highest batch that has started; 0: none. */
+    public int batch() {
+        return check.batch();
+    }
+
+    /** Whether it is one of {@link #silent}. */
+    public boolean isSilent() {
+        return !refusal.isEmpty() && standing.unreachable();
+    }
+
+    private static RolloutContext untouched(
+            FleetMember member,
+            LabelSelector selector,
+            Optional<PodTemplateSpec> fresh,
+            Optional<PodTemplateSpec> old,
+            PreflightResult.Limits limits,
+            List<String> refusal) {
+        return new RolloutContext(
+                member,
+                selector,
+                fresh,
+                old,
+                limits,
+                RolloutProgress.untouched(member.name(), limits.desired()),
+                Optional.empty(),
+                CheckProgress.NONE,
+                false,
+                Optional.empty(),
+                false,
+                refusal,
+                List.of(),
+                UnappliedFields.NOTHING,
+                List.of());
+    }
+
+    private RolloutContext with(List<String> remarks, UnappliedFields rest, List<String> changed) {
+        return new RolloutContext(
+                member, selector, fresh, old, limits, standing, pods, check, already, pause, backAll, refusal, remarks,
+                rest, changed);
+    }
+
+    /** The new version in words, with the image references of this cluster. */
+    public String brings(ReleaseSpec.Change asked) {
+        List<String> before = old.map(PodImages::of).orElse(List.of());
+        List<String> images = fresh.map(PodImages::of).orElse(List.of()).stream()
+                .filter(image -> !before.contains(image))
+                .toList();
+        return asked.images().isEmpty() || asked.images().containsAll(images)
+                ? PlanBinding.change(asked)
+                : "image " + String.join(", ", images);
+    }
+
+    /**
+     * The specification for this cluster.
+     *
+     * @param plan value of {@code ReleaseLabels.PLAN}
+     * @param revert whether it rolls back to the old template
+     * @return empty if the wanted template is no longer known
+     */
+    public Optional<RolloutTerms> terms(ReleaseSpec spec, String plan, RolloutTerms.Holder holder, boolean revert) {
+        Optional<PodTemplateSpec> runs = revert ? fresh : old;
+        return (revert ? old : fresh)
+                .map(template -> new RolloutTerms(
+                        spec.app(),
+                        spec.namespace(),
+                        holder.release(),
+                        holder.epoch(),
+                        revert,
+                        TemplateHash.withoutHash(template),
+                        plan,
+                        limits.surge(),
+                        limits.surgeLimits(),
+                        limits.minReady(),
+                        limits.maxReplicas(),
+                        runs.map(TemplateHash::of).orElse(""),
+                        revert ? "" : LastApplied.names(spec.change()),
+                        spec.limits(),
+                        spec.timing(),
+                        spec.failures(),
+                        spec.traffic()));
+    }
+
+    /** Whether the release had begun here before this process drove it. */
+    public boolean hasBegun() {
+        return batch() > 0 || standing.stage() != Stage.UNTOUCHED && standing.stage() != Stage.FORWARD;
+    }
+
+    /** Its name. */
+    public String name() {
+        return member.name();
+    }
+
+    /** Its API. */
+    public Cluster cluster() {
+        return member.cluster();
+    }
+}

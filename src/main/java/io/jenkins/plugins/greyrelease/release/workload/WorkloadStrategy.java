@@ -1,0 +1,82 @@
+package io.jenkins.plugins.greyrelease.release.workload;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.decide.RolloutDecision;
+import io.jenkins.plugins.greyrelease.release.decide.WorkloadDecision;
+import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
+import io.jenkins.plugins.greyrelease.release.snapshot.WorkloadModel;
+import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
+import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
+import io.jenkins.plugins.greyrelease.release.template.ImageSources;
+import io.jenkins.plugins.greyrelease.release.traffic.TrafficBackends;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Everything in a release that depends on the kind of workload. The engine does the rest: Leases, the lock, commands,
+ * pauses, checks, traffic, and the order of clusters.
+ *
+ * <p>The engine never builds the new pod template. It takes it from the results of {@link #preflight} and
+ * {@link #inProgress}, so a strategy may as well read it from a workload that another tool has updated.
+ */
+public interface WorkloadStrategy extends WorkloadModel {
+
+    /**
+     * Checks whether a release may start in one cluster, with reads and dry runs only. Never fails.
+     *
+     * @param spec the release as it is in every cluster
+     * @param release the id that a new release would have
+     */
+    CompletableFuture<PreflightResult> preflight(
+            FleetMember member, ReleaseSpec spec, String release, ImageSources images, TrafficBackends traffic);
+
+    /**
+     * Reads the progress of the release that has locked this workload.
+     *
+     * @param spec the release as it is in this cluster, see {@link ImageSources#in}
+     */
+    CompletableFuture<RolloutContext> inProgress(FleetMember member, ReleaseSpec spec, HasMetadata workload);
+
+    /** As {@link #inProgress}, for a workload that has the new version and no lock. */
+    CompletableFuture<RolloutContext> ended(
+            FleetMember member, ReleaseSpec spec, HasMetadata workload, boolean byThisRelease);
+
+    /** The limits of a release of this workload, without regard to autoscalers. */
+    PreflightResult.Limits limits(ReleaseSpec spec, HasMetadata workload);
+
+    /** The decisions for a snapshot in which the workload exists. */
+    WorkloadDecision decide(AppSnapshot seen, RolloutGoal goal, RolloutTerms terms);
+
+    /** Whether this action brings the new template into the cluster, so that its ConfigMap must exist before. */
+    boolean introducesTemplate(RolloutAction action);
+
+    /** The next action in one cluster. Pure. */
+    default RolloutAction next(AppSnapshot seen, RolloutGoal goal, RolloutTerms terms) {
+        boolean exists = seen.stable()
+                .filter(workload -> workload.getMetadata().getDeletionTimestamp() == null)
+                .isPresent();
+        return exists
+                ? RolloutDecision.next(decide(seen, goal, terms))
+                : RolloutDecision.gone(kind(), seen, goal, terms);
+    }
+
+    /** The app's workload; empty if it does not exist. */
+    default CompletableFuture<Optional<HasMetadata>> find(Cluster cluster, String namespace, String app) {
+        return KubeCalls.find(cluster, kind(), namespace, app);
+    }
+
+    /** The revisions of all workloads of this kind in a namespace. */
+    default CompletableFuture<List<WorkloadRevision>> revisions(Cluster cluster, String namespace) {
+        return cluster.list(revisionKind(), namespace, Selector.EVERYTHING)
+                .thenApply(
+                        listing -> listing.items().stream().map(this::revision).toList());
+    }
+}

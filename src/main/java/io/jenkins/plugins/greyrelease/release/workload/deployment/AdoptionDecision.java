@@ -1,0 +1,135 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
+import io.jenkins.plugins.greyrelease.release.state.FinishStep;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.CountText;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The second half of the hand-over, after the canary was deleted: the stable Deployment adopts the canary's ReplicaSet,
+ * and its own old ReplicaSets come back into its history.
+ */
+final class AdoptionDecision {
+    private static final Duration GONE = Duration.ofSeconds(2);
+
+    private AdoptionDecision() {}
+
+    /** The next action once the canary is deleted or being deleted. */
+    static RolloutAction next(DeploymentView view) {
+        Optional<ReplicaSet> handed = HandOverDecision.handed(view);
+        if (handed.isEmpty()) {
+            return lost(view);
+        }
+        ReplicaSet set = handed.get();
+        if (!Workloads.owns(view.stable(), set)) {
+            return adopt(view, set);
+        }
+        return complete(view).or(() -> unpark(view)).or(() -> doubles(view)).orElseGet(() -> wake(view));
+    }
+
+    /** Somebody deleted the canary with all its pods: stable has to create pods now, from whatever template it has. */
+    private static RolloutAction lost(DeploymentView view) {
+        if (view.canary().isPresent() && view.desired() > 0 && view.fresh().active() > 0) {
+            return new Wait("canary " + view.terms().canaryName() + " to be gone", Duration.ZERO);
+        }
+        boolean isNew = view.dressed();
+        DeploymentEdit edit = DeploymentEdit.of(view.stable()).paused(false).replicas(view.desired());
+        if (isNew) {
+            edit.label(ReleaseLabels.STEP, FinishStep.ROLL.label());
+        } else {
+            edit.label(ReleaseLabels.STEP, "").label(ReleaseLabels.PHASE, ReleasePhase.BACK.label());
+        }
+        return edit.write("bring " + view.terms().app() + " to " + CountText.of(view.desired(), "pod")
+                + " at once: somebody deleted the canary and its pods");
+    }
+
+    /**
+     * Waits until the garbage collector and the deployment controller have changed the owner; after a while changes it
+     * itself.
+     */
+    private static RolloutAction adopt(DeploymentView view, ReplicaSet set) {
+        Duration left = RollbackDecision.COLLECTION.minus(view.idle());
+        boolean refused = view.seen().refused().contains(Workloads.named(set));
+        if (!left.isNegative() && !left.isZero() || refused && !canRoll(view)) {
+            return new Wait(
+                    "deployment/" + view.terms().app() + " to adopt " + Workloads.named(set),
+                    left.isNegative() ? Duration.ZERO : left);
+        }
+        return refused ? roll(view) : ReplicaSetWrites.give(set, view.stable());
+    }
+
+    private static boolean canRoll(DeploymentView view) {
+        return !ExternalEditDecision.templateEdited(view);
+    }
+
+    private static RolloutAction roll(DeploymentView view) {
+        return DeploymentEdit.of(view.stable())
+                .label(ReleaseLabels.STEP, FinishStep.ROLL.label())
+                .paused(false)
+                .says(ReleaseEvent.Kind.HANDOVER)
+                .writeLive("let " + view.terms().app()
+                        + " make its own pods: the canary's ReplicaSet can neither be adopted nor given");
+    }
+
+    private static Optional<RolloutAction> complete(DeploymentView view) {
+        Deployment stable = view.stable();
+        Integer updated = stable.getStatus() == null ? null : stable.getStatus().getUpdatedReplicas();
+        // Somebody wrote another template: then no pod counts as updated, and the owner's own rollout takes over.
+        boolean others =
+                !TemplateHash.same(stable.getSpec().getTemplate(), view.terms().template());
+        boolean whole = others || (updated == null ? 0 : updated) == view.stableSpec();
+        return Deployments.observed(stable) && whole
+                ? Optional.empty()
+                : Optional.of(new Wait(
+                        "deployment/" + view.terms().app() + " to count the adopted pods: " + updated + " of "
+                                + view.stableSpec(),
+                        Duration.ZERO));
+    }
+
+    /** Puts the parked ReplicaSets back into stable's history. Not earlier: the canary might have adopted them. */
+    static Optional<RolloutAction> unpark(DeploymentView view) {
+        return RolloutAction.Together.of(view.old().sets().stream()
+                .filter(Workloads::isParked)
+                .map(ReplicaSetWrites::unpark)
+                .toList());
+    }
+
+    /** Deletes an empty ReplicaSet with the same template, which stable created while somebody had resumed it. */
+    private static Optional<RolloutAction> doubles(DeploymentView view) {
+        return view.old().sets().stream()
+                .filter(set -> Workloads.replicas(set) == 0 && VersionPods.emptied(set))
+                .filter(set -> set.getMetadata().getDeletionTimestamp() == null)
+                .filter(set -> TemplateHash.same(
+                        set.getSpec().getTemplate(), view.terms().template()))
+                .findFirst()
+                .map(set -> ReplicaSetWrites.delete(set, "it is an empty double of the adopted one"));
+    }
+
+    /**
+     * Resumes the stable Deployment. The same write ends the release here if nothing else is left to do; the canary,
+     * which owns nothing any more, gets a moment to be gone.
+     */
+    static RolloutAction wake(DeploymentView view) {
+        Duration left = GONE.minus(view.idle());
+        if (view.canary().isPresent() && !left.isNegative() && !left.isZero()) {
+            return new Wait("canary " + view.terms().canaryName() + " to be gone", left);
+        }
+        DeploymentEdit edit = DeploymentEdit.of(view.stable()).paused(false).says(ReleaseEvent.Kind.HANDOVER);
+        return CleanupDecision.before(view).isPresent()
+                ? edit.label(ReleaseLabels.STEP, FinishStep.DONE.label())
+                        .writeLive("un-pause " + view.terms().app() + ": it has the canary's ReplicaSet")
+                : edit.clean()
+                        .writeLive("un-pause " + view.terms().app() + " and take the labels of release "
+                                + view.terms().release() + " off: ended on the "
+                                + view.terms().version(true) + " version");
+    }
+}

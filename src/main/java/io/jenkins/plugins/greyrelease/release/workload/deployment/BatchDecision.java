@@ -1,0 +1,219 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction.End;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Reached;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Stop;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
+import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.decide.AutoscalerDecision;
+import io.jenkins.plugins.greyrelease.release.decide.CheckProgressDecision;
+import io.jenkins.plugins.greyrelease.release.snapshot.DrainReservation;
+import io.jenkins.plugins.greyrelease.release.state.FinishStep;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.CountText;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Scales the canary up in slices, and stable down by as many pods as the canary replaces. */
+final class BatchDecision {
+    private BatchDecision() {}
+
+    /** The next action towards a batch. */
+    static RolloutAction next(DeploymentView view, RolloutGoal.Grow goal) {
+        if (!view.canaryLives()) {
+            return begin(view, goal.first());
+        }
+        Optional<RolloutAction> step = CheckProgressDecision.store(view, goal.check())
+                .or(() -> frozen(view, false))
+                .or(() -> towards(view, goal.canary(), goal.batch()));
+        if (step.isPresent()) {
+            return step.get();
+        }
+        String what = "batch " + goal.batch() + ": " + CountText.of(view.fresh().available(), "pod") + " of canary "
+                + view.terms().canaryName() + (view.fresh().available() == 1 ? " serves" : " serve");
+        return Workloads.number(view.stable(), ReleaseLabels.REACHED, 0) < goal.batch()
+                ? reached(DeploymentEdit.of(view.stable()), view, goal.batch())
+                        .write("note on " + view.terms().app() + " " + what)
+                : new Reached(End.BATCH, what);
+    }
+
+    private static DeploymentEdit reached(DeploymentEdit edit, DeploymentView view, int batch) {
+        return edit.label(ReleaseLabels.REACHED, batch)
+                .label(ReleaseLabels.SETTLED, view.fresh().active())
+                .label(ReleaseLabels.RESTARTS, view.fresh().restarts());
+    }
+
+    /**
+     * Freezes the autoscaler for the whole release where stable is scaled down before the end: it would scale stable up
+     * again.
+     */
+    private static Optional<RolloutAction> frozen(DeploymentView view, boolean settle) {
+        return view.terms().surge() ? Optional.empty() : AutoscalerDecision.freeze(view, settle);
+    }
+
+    /**
+     * Creates the canary, or stops because somebody deleted it. It has no pods at first: a create has no
+     * resourceVersion, so one of a process that died may still succeed when the release has been rolled back.
+     */
+    static RolloutAction begin(DeploymentView view, boolean first) {
+        if (view.canary().isPresent()) {
+            return CapacityDecision.whole(view)
+                    .orElse(new Wait(
+                            "canary " + view.terms().canaryName() + ", which somebody deleted, to be gone",
+                            Duration.ZERO));
+        }
+        boolean wasThere = !first
+                || view.step() != FinishStep.NONE
+                || !view.stableIsDesired() && view.stableSpec() < view.desired()
+                || !view.fresh().sets().isEmpty();
+        if (!wasThere) {
+            return frozen(view, true)
+                    .orElseGet(() -> new RolloutAction.Create<>(
+                            Kind.DEPLOYMENT,
+                            CanaryDeployment.build(view),
+                            "create canary " + view.terms().canaryName() + " with no pods yet",
+                            false));
+        }
+        return CapacityDecision.whole(view)
+                .orElse(new Stop(
+                        "canary-gone",
+                        "canary " + view.terms().canaryName() + " was deleted in the middle of the release; stable "
+                                + view.terms().app() + " is back at " + CountText.of(view.stableSpec(), "pod")
+                                + ". Roll back to end this release, then release again"));
+    }
+
+    /**
+     * The next action towards a canary of this size; empty when all its pods serve and stable is scaled down as far as
+     * allowed.
+     *
+     * @param batch the batch this belongs to; 0: none
+     */
+    static Optional<RolloutAction> towards(DeploymentView view, int wanted, int batch) {
+        Optional<RolloutAction> capacity = CapacityDecision.restore(view).or(() -> CanaryHealth.failing(view));
+        if (capacity.isPresent()) {
+            return capacity;
+        }
+        int target = Math.max(wanted, view.canarySpec());
+        int rest = view.stableIsDesired() || view.terms().surge()
+                ? view.stableSpec()
+                : Math.max(0, view.desired() - target);
+        return raiseStable(view, rest)
+                .or(() -> unseen(view))
+                .or(() -> growCanary(view, target, batch))
+                .or(() -> shrinkStable(view, target, rest, batch))
+                .or(() -> await(view, target, rest));
+    }
+
+    private static Optional<RolloutAction> raiseStable(DeploymentView view, int rest) {
+        if (view.stableSpec() >= rest) {
+            return Optional.empty();
+        }
+        return Optional.of(DeploymentEdit.of(view.stable())
+                .replicas(rest)
+                .write("scale stable " + view.terms().app() + " from " + view.stableSpec() + " to " + rest + " of "
+                        + view.desired() + " wanted"));
+    }
+
+    /**
+     * Waits until the deployment controller has seen a new canary: it writes to it at once, and an earlier write of
+     * ours would conflict.
+     */
+    private static Optional<RolloutAction> unseen(DeploymentView view) {
+        boolean seen = view.canarySpec() > 0
+                || view.canary().filter(canary -> !Deployments.observed(canary)).isEmpty();
+        return seen
+                ? Optional.empty()
+                : CanaryHealth.late(view, "the deployment controller")
+                        .or(() -> Optional.of(new Wait(
+                                "the deployment controller to see canary "
+                                        + view.terms().canaryName(),
+                                view.untilDeadline())));
+    }
+
+    private static Optional<RolloutAction> growCanary(DeploymentView view, int target, int batch) {
+        Deployment canary = view.canary().orElseThrow();
+        int current = view.canarySpec();
+        int up = view.terms().surge()
+                ? ScaleSteps.extra(current, target, view.fresh().available(), view.maxSurge())
+                : ScaleSteps.up(current, target, view.stableSpec(), view.ceiling());
+        if (view.terms().surge() && up > 0) {
+            int room = AutoscalerDecision.max(view) - view.stableSpec() - current;
+            if (room <= 0) {
+                return Optional.of(atMax(view));
+            }
+            up = Math.min(up, room);
+        }
+        boolean begins = batch > Workloads.number(canary, ReleaseLabels.BATCH, 0);
+        boolean allows = target != Workloads.number(canary, ReleaseLabels.ALLOWED, 0);
+        if (up == 0 && !begins && !allows) {
+            return Optional.empty();
+        }
+        DeploymentEdit edit = DeploymentEdit.of(canary)
+                .label(ReleaseLabels.ALLOWED, target)
+                .label(ReleaseLabels.DESIRED, view.desired());
+        if (begins) {
+            edit.label(ReleaseLabels.BATCH, batch);
+        }
+        String where = batch == 0 ? "" : " (batch " + batch + ")";
+        return Optional.of(
+                up == 0
+                        ? edit.write(
+                                "allow canary " + view.terms().canaryName() + " " + CountText.of(target, "pod") + where)
+                        : edit.replicas(current + up)
+                                .write("scale canary " + view.terms().canaryName() + " from " + current + " to "
+                                        + (current + up) + " of " + target + where));
+    }
+
+    private static Stop atMax(DeploymentView view) {
+        return new Stop(
+                "at-max",
+                "the autoscaler of " + view.terms().app() + " allows "
+                        + CountText.of(AutoscalerDecision.max(view), "pod")
+                        + ", and " + view.stableSpec() + " stable and " + view.canarySpec()
+                        + " canary pods are there. The release goes on when stable needs fewer; or raise maxReplicas,"
+                        + " release with capacity 'replace', or roll back");
+    }
+
+    /**
+     * Scales stable down, in one write for all canary pods that begin to serve at about the same time. The last write
+     * of a batch also sets the labels that say that it was reached.
+     */
+    private static Optional<RolloutAction> shrinkStable(DeploymentView view, int target, int rest, int batch) {
+        int current = view.stableSpec();
+        int down = ScaleSteps.down(current, rest, view.freshCertain(), view.keeps());
+        if (down == 0) {
+            return Optional.empty();
+        }
+        int serving = view.fresh().available();
+        if (serving < view.canarySpec() && view.untilGathered().compareTo(Duration.ZERO) > 0) {
+            return Optional.of(new Wait(
+                    "canary " + view.terms().canaryName() + " to serve: " + serving + " of " + target,
+                    view.untilGathered()));
+        }
+        DeploymentEdit edit = DeploymentEdit.of(view.stable()).replicas(current - down);
+        boolean last = batch > 0 && current - down == rest && serving >= target && view.canarySpec() >= target;
+        return Optional.of((last ? reached(edit, view, batch) : edit)
+                .writeLive("scale stable " + view.terms().app() + " from " + current + " to " + (current - down) + ": "
+                        + serving + " canary pods serve"));
+    }
+
+    private static Optional<RolloutAction> await(DeploymentView view, int target, int rest) {
+        int serving = view.fresh().available();
+        boolean grown = view.canarySpec() >= target && serving >= target;
+        boolean shrunk =
+                view.terms().surge() || view.stableSpec() <= rest && view.old().active() <= view.stableSpec();
+        if (grown && shrunk) {
+            return Optional.empty();
+        }
+        String what = grown
+                ? "stable " + view.terms().app() + " to shrink to " + rest + " ("
+                        + view.old().active() + " pods there)" + DrainReservation.words(view)
+                : "canary " + view.terms().canaryName() + " to serve: " + serving + " of " + target;
+        return CanaryHealth.late(view, grown ? "stable" : serving + " of " + target + " pods serve, which")
+                .or(() -> Optional.of(new Wait(what, view.untilDeadline())));
+    }
+}

@@ -1,0 +1,103 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.template.LastApplied;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Makes the canary: the stable Deployment's selector, pod labels and strategy, the new template, no pods yet. Its
+ * metadata is an allow-list: labels and annotations by which other controllers recognise their objects are not copied.
+ */
+public final class CanaryDeployment {
+    /** Keeps Argo CD from deleting an object that is not in its repository. */
+    static final String SYNC_OPTIONS = "argocd.argoproj.io/sync-options";
+
+    private static final String INSTANCE = "app.kubernetes.io/instance";
+    private static final List<String> OWNED_PREFIXES = List.of(
+            "kubectl.kubernetes.io/",
+            "deployment.kubernetes.io/",
+            "argocd.",
+            "meta.helm.sh/",
+            "helm.sh/",
+            "fluxcd.io/");
+    private static final List<String> OWNED_PARTS = List.of(".fluxcd.io/", ".weave.works/");
+
+    private CanaryDeployment() {}
+
+    /** The canary as it is created, without replicas. */
+    static Deployment build(DeploymentView view) {
+        return build(view.stable(), view.old().sets(), view.terms(), view.desired());
+    }
+
+    /**
+     * The same for preflight, before the release has begun.
+     *
+     * @param owned the stable Deployment's ReplicaSets
+     */
+    public static Deployment build(Deployment stable, List<ReplicaSet> owned, RolloutTerms terms, int desired) {
+        String target = TemplateHash.of(terms.template());
+        Map<String, String> labels =
+                allowed(stable.getMetadata().getLabels(), stable.getSpec().getSelector());
+        labels.put(ReleaseLabels.RELEASE, terms.release());
+        labels.put(ReleaseLabels.TRACK, "canary");
+        labels.put(ReleaseLabels.EPOCH, Integer.toString(terms.epoch()));
+        labels.put(ReleaseLabels.TARGET, target);
+        labels.put(ReleaseLabels.TEMPLATE, target);
+        labels.put(ReleaseLabels.DESIRED, Integer.toString(desired));
+        labels.put(ReleaseLabels.WROTE, "0");
+        Map<String, String> annotations =
+                allowed(stable.getMetadata().getAnnotations(), stable.getSpec().getSelector());
+        annotations.put(SYNC_OPTIONS, "Prune=false");
+        // the deployment controller copies the annotation to the ReplicaSet, which outlives the canary
+        LastApplied.note(terms.applied(), stable, Deployments.asRevisions(owned))
+                .ifPresent(note -> annotations.put(ReleaseLabels.APPLIED, note));
+        return new DeploymentBuilder()
+                .withNewMetadata()
+                .withName(terms.canaryName())
+                .withNamespace(terms.namespace())
+                .withLabels(labels)
+                .withAnnotations(annotations)
+                .endMetadata()
+                .withNewSpecLike(stable.getSpec())
+                .withReplicas(0)
+                .withPaused(null)
+                .withMinReadySeconds((int) terms.minReady().toSeconds())
+                .withTemplate(terms.template())
+                .endSpec()
+                .build();
+    }
+
+    /** Labels or annotations without those that other controllers own; ours are left out too. */
+    static Map<String, String> allowed(Map<String, String> all, LabelSelector selector) {
+        Map<String, String> kept = new TreeMap<>();
+        if (all != null) {
+            all.forEach((key, value) -> {
+                if (isAllowed(key, value, selector)) {
+                    kept.put(key, value);
+                }
+            });
+        }
+        return kept;
+    }
+
+    private static boolean isAllowed(String key, String value, LabelSelector selector) {
+        boolean selected =
+                selector.getMatchLabels() != null && selector.getMatchLabels().containsKey(key);
+        if (key.equals(INSTANCE) || key.equals("app.kubernetes.io/managed-by") && value.equals("Helm")) {
+            return selected;
+        }
+        return !key.startsWith(ReleaseLabels.MANAGER + "/")
+                // where the app has moved is said of the stable Deployment alone
+                && !key.contains("." + ReleaseLabels.MANAGER + "/")
+                && OWNED_PREFIXES.stream().noneMatch(key::startsWith)
+                && OWNED_PARTS.stream().noneMatch(key::contains);
+    }
+}

@@ -1,0 +1,121 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodTrouble;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Whether canary pods fail, and why, as the cluster says it. */
+final class CanaryHealth {
+    /** Restarts that one pod may have while it starts, for example because a dependency is late. */
+    private static final int PATIENCE = 3;
+
+    /** Oldest first. */
+    private static final Comparator<Pod> BY_AGE = Comparator.comparing(PodState::created)
+            .thenComparing(pod -> pod.getMetadata().getName());
+
+    private CanaryHealth() {}
+
+    /**
+     * Failures that are reported before the deadline: an invalid image name, a pod in a crash loop, and, once the batch
+     * was reached, a pod that restarted or turned unready.
+     */
+    static Optional<RolloutAction> failing(DeploymentView view) {
+        Optional<String> hopeless = view.fresh().pods().stream()
+                .filter(pod -> PodTrouble.waits(pod, "InvalidImageName") || crashLoop(pod))
+                .findFirst()
+                .map(pod -> named(pod) + ": " + PodTrouble.of(pod).orElse("crashes"));
+        if (hopeless.isPresent()) {
+            return failed(view, hopeless.get());
+        }
+        return view.canary().flatMap(canary -> sinceReached(view));
+    }
+
+    /** Failures of pods that served when the batch was reached. Younger pods may still restart while they start. */
+    private static Optional<RolloutAction> sinceReached(DeploymentView view) {
+        List<Pod> settled = settled(view);
+        int restarts = settled.stream().mapToInt(PodState::failures).sum();
+        if (restarts > Workloads.number(view.stable(), ReleaseLabels.RESTARTS, 0)) {
+            Pod worst = settled.stream()
+                    .max(Comparator.comparingInt(PodState::failures))
+                    .orElseThrow();
+            return failed(view, named(worst) + because(worst) + " restarted after it had served");
+        }
+        return settled.stream()
+                .filter(PodState::turnedUnready)
+                .findFirst()
+                .flatMap(pod -> failed(view, named(pod) + because(pod) + " turned unready after it had served"));
+    }
+
+    /** Restarts so far of the pods that served when the last batch was reached. */
+    static int restarts(DeploymentView view) {
+        return settled(view).stream().mapToInt(PodState::failures).sum();
+    }
+
+    private static List<Pod> settled(DeploymentView view) {
+        return view.fresh().pods().stream()
+                .sorted(BY_AGE)
+                .limit(Workloads.number(view.stable(), ReleaseLabels.SETTLED, 0))
+                .toList();
+    }
+
+    private static String because(Pod pod) {
+        return PodTrouble.of(pod).map(trouble -> " (" + trouble + ")").orElse("");
+    }
+
+    /** Failure because there was no progress until the deadline; empty before that. */
+    static Optional<RolloutAction> late(DeploymentView view, String what) {
+        if (view.untilDeadline().compareTo(java.time.Duration.ZERO) > 0) {
+            return Optional.empty();
+        }
+        String reason = reason(view.fresh())
+                .or(() -> reason(view.old()).map(r -> "stable: " + r))
+                .orElse("no reason is given by pods or ReplicaSets");
+        return failed(
+                view,
+                what + " made no progress for " + Durations.brief(view.terms().progressDeadline()) + ": " + reason);
+    }
+
+    private static Optional<RolloutAction> failed(DeploymentView view, String why) {
+        return Optional.of(new RolloutAction.Failed("canary " + view.terms().canaryName() + ": " + why));
+    }
+
+    /**
+     * Why a side does not have all its pods ready: a ReplicaSet that cannot create pods, or the first pod that is not
+     * ready.
+     */
+    static Optional<String> reason(VersionPods side) {
+        return Stream.concat(
+                        side.sets().stream().flatMap(rs -> refusal(rs).stream()),
+                        side.pods().stream()
+                                .filter(pod -> !PodState.ready(pod))
+                                .flatMap(pod -> PodTrouble.of(pod).map(t -> named(pod) + ": " + t).stream()))
+                .findFirst();
+    }
+
+    private static Optional<String> refusal(ReplicaSet set) {
+        if (set.getStatus() == null) {
+            return Optional.empty();
+        }
+        return set.getStatus().getConditions().stream()
+                .filter(c -> "ReplicaFailure".equals(c.getType()) && "True".equals(c.getStatus()))
+                .map(c -> "replicaset/" + set.getMetadata().getName() + " cannot make pods: " + c.getMessage())
+                .findFirst();
+    }
+
+    private static boolean crashLoop(Pod pod) {
+        return PodTrouble.waits(pod, "CrashLoopBackOff") && PodState.restarts(pod) >= PATIENCE;
+    }
+
+    private static String named(Pod pod) {
+        return "pod " + pod.getMetadata().getName();
+    }
+}

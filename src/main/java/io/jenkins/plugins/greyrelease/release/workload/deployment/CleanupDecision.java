@@ -1,0 +1,83 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction.End;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Reached;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
+import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.decide.AutoscalerDecision;
+import io.jenkins.plugins.greyrelease.release.state.FinishStep;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Cleans up at the end: restores the autoscaler, waits until nothing of the canary is left, and removes the labels in
+ * one write.
+ */
+final class CleanupDecision {
+    private CleanupDecision() {}
+
+    /** The next action when pods and Deployments are in their final state. */
+    static RolloutAction next(DeploymentView view) {
+        return before(view).orElseGet(() -> DeploymentEdit.of(view.stable())
+                .clean()
+                .write("take the labels of release " + view.terms().release() + " off "
+                        + view.terms().app() + ": ended on the "
+                        + view.terms().version(view.step() == FinishStep.DONE) + " version"));
+    }
+
+    /** What has to come before the labels are removed; empty if nothing is left to do. */
+    static Optional<RolloutAction> before(DeploymentView view) {
+        return AutoscalerDecision.thaw(view).or(() -> canaryGone(view)).or(() -> kept(view));
+    }
+
+    private static Optional<RolloutAction> kept(DeploymentView view) {
+        // A hand-over cannot be rolled back half-way: it ends on the new version first and is rolled back after that.
+        boolean returned = view.goingBack() || view.terms().revert();
+        if (view.goal() instanceof RolloutGoal.Promote && view.goal().keepsLock() && !returned) {
+            return Optional.of(new Wait("the next cluster to be locked", Duration.ZERO));
+        }
+        return view.goal().keepsLock() && returned
+                ? Optional.of(new Reached(
+                        End.RETURNED,
+                        view.terms().app() + " runs the old version again, and is locked until every cluster of the"
+                                + " release knows that it rolls back"))
+                : Optional.empty();
+    }
+
+    /** A canary that is being deleted waits for the garbage collector to let its ReplicaSets go. */
+    private static Optional<RolloutAction> canaryGone(DeploymentView view) {
+        if (view.canary().isEmpty() || view.canaryLives()) {
+            return Optional.empty();
+        }
+        Deployment canary = view.canary().get();
+        Duration left = RollbackDecision.COLLECTION.minus(view.idle());
+        boolean owns = view.fresh().sets().stream().anyMatch(set -> Workloads.owns(canary, set));
+        boolean refused = view.seen()
+                .refused()
+                .contains(Kind.DEPLOYMENT.named(view.terms().canaryName()));
+        if (owns || refused || !left.isNegative() && !left.isZero()) {
+            return Optional.of(new Wait(
+                    "the garbage collector to let go of canary " + view.terms().canaryName(),
+                    owns || refused ? Duration.ZERO : left));
+        }
+        // It owns nothing any more, so nothing depends on the finalizer.
+        Deployment free = new DeploymentBuilder(canary)
+                .editMetadata()
+                .withFinalizers(canary.getMetadata().getFinalizers().stream()
+                        .filter(finalizer -> !finalizer.equals("orphan"))
+                        .toList())
+                .endMetadata()
+                .build();
+        return Optional.of(new RolloutAction.Update<>(
+                Kind.DEPLOYMENT,
+                canary,
+                free,
+                "let canary " + view.terms().canaryName() + " go: nobody collects, and it owns nothing",
+                true));
+    }
+}

@@ -1,0 +1,115 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.action.WorkloadEdit;
+import io.jenkins.plugins.greyrelease.release.decide.AutoscalerDecision;
+import io.jenkins.plugins.greyrelease.release.decide.LockDecision;
+import io.jenkins.plugins.greyrelease.release.decide.WorkloadDecision;
+import io.jenkins.plugins.greyrelease.release.state.FinishStep;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
+import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import java.util.Optional;
+
+/** Releases a Deployment through a canary Deployment, whose ReplicaSet it adopts at the end. */
+record DeploymentDecision(DeploymentView view) implements WorkloadDecision {
+
+    @Override
+    public Optional<RolloutAction> withoutLock() {
+        if (view.canaryLives()) {
+            return Optional.of(canaryWithoutLock(view.canary().orElseThrow()));
+        }
+        if (view.goal() instanceof RolloutGoal.Hold) {
+            return Optional.empty();
+        }
+        String app = view.terms().app();
+        boolean isNew = LockDecision.hasWantedTemplate(view);
+        boolean adopted = view.fresh().sets().stream().anyMatch(set -> Workloads.owns(view.stable(), set));
+        boolean parked = view.old().sets().stream().anyMatch(Workloads::isParked);
+        // Only the release can finish a handover, whatever template was written when the lock was removed.
+        if (parked || (isNew || adopted) && (Workloads.paused(view.stable()) || AutoscalerDecision.frozen(view))) {
+            return Optional.of(LockDecision.lock(view.edit(), view, ReleasePhase.PROMOTE, view.stableSpec())
+                    .label(ReleaseLabels.STEP, FinishStep.HANDOVER.label())
+                    .writeLive("take the lock on " + app + " again: its hand-over is not finished"));
+        }
+        return adopted && !isNew
+                ? Optional.of(new RolloutAction.Reached(
+                        RolloutAction.End.NEW, app + " was released; somebody changed its pod template since then"))
+                : Optional.empty();
+    }
+
+    private RolloutAction canaryWithoutLock(Deployment canary) {
+        RolloutTerms terms = view.terms();
+        if (!(view.goal() instanceof RolloutGoal.Back)) {
+            return new RolloutAction.Stop(
+                    "unlocked",
+                    "the labels of release " + terms.release() + " were taken off deployment/" + terms.app()
+                            + ", as GitOps does when it writes the old spec back, while canary " + terms.canaryName()
+                            + " is still there. Stop whatever wrote that, then put the labels back or roll back");
+        }
+        int noted = Workloads.number(canary, ReleaseLabels.DESIRED, view.stableSpec());
+        int desired = terms.surge() ? Math.max(noted, view.stableSpec()) : noted;
+        // If the canary's label says that the handover had started, it was the release that paused stable.
+        WorkloadEdit edit = Deployments.handingOver(canary)
+                ? DeploymentEdit.of(view.stable()).paused(false)
+                : view.edit();
+        return LockDecision.lock(edit, view, ReleasePhase.BACK, desired)
+                .writeLive("take the lock on " + terms.app() + " again, to roll back");
+    }
+
+    @Override
+    public Optional<RolloutAction> finish() {
+        return switch (view.step()) {
+            case HANDOVER -> Optional.of(HandOverDecision.next(view));
+            case ROLL -> Optional.of(RollingUpdateDecision.next(view));
+            case DONE -> Optional.of(CleanupDecision.next(view));
+            default -> Optional.empty();
+        };
+    }
+
+    @Override
+    public Optional<RolloutAction> externalEdit() {
+        return ExternalEditDecision.next(view);
+    }
+
+    @Override
+    public Optional<RolloutAction> restoreCapacity() {
+        return CapacityDecision.whole(view);
+    }
+
+    @Override
+    public Optional<RolloutAction> acceptFailures() {
+        int restarts = CanaryHealth.restarts(view);
+        return !view.canaryLives() || restarts <= Workloads.number(view.stable(), ReleaseLabels.RESTARTS, 0)
+                ? Optional.empty()
+                : Optional.of(view.edit()
+                        .label(ReleaseLabels.RESTARTS, restarts)
+                        .write("accept " + restarts + " restarts of canary "
+                                + view.terms().canaryName() + ": a person said go on"));
+    }
+
+    @Override
+    public int startedBatch() {
+        return view.canary()
+                .map(canary -> Workloads.number(canary, ReleaseLabels.BATCH, 0))
+                .orElse(0);
+    }
+
+    @Override
+    public RolloutAction grow(RolloutGoal.Grow goal) {
+        return BatchDecision.next(view, goal);
+    }
+
+    @Override
+    public RolloutAction promote() {
+        return PromotionDecision.next(view);
+    }
+
+    @Override
+    public RolloutAction rollBack() {
+        return RollbackDecision.next(view);
+    }
+}

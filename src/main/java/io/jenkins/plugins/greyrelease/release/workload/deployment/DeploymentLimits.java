@@ -1,0 +1,66 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.RollingUpdateDeployment;
+import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.state.SurgeLimits;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightResult.Limits;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Completes the limits of a release from the Deployment's own strategy. */
+final class DeploymentLimits {
+    private static final String DEFAULT = "25%";
+
+    private DeploymentLimits() {}
+
+    /** The arguments' numbers, completed from the Deployment and its autoscaler. */
+    static Limits of(ReleaseSpec spec, Deployment stable, Autoscalers autoscaler) {
+        int desired =
+                stable.getSpec().getReplicas() == null ? 1 : stable.getSpec().getReplicas();
+        boolean scaled = autoscaler instanceof Autoscalers.Scaler;
+        boolean surge = spec.limits().capacity() == ReleaseSpec.Capacity.SURGE
+                || spec.limits().capacity() == ReleaseSpec.Capacity.AUTO
+                        && (scaled || spec.traffic().isApart());
+        Integer ownMinReady = stable.getSpec().getMinReadySeconds();
+        Duration minReady = spec.timing().minReady().orElse(Duration.ofSeconds(ownMinReady == null ? 0 : ownMinReady));
+        int max = scaled ? ((Autoscalers.Scaler) autoscaler).max() : Integer.MAX_VALUE;
+        return new Limits(desired, surge, surgeLimits(spec, stable), minReady, max);
+    }
+
+    /**
+     * What is agreed for an app: what was asked for, else the Deployment's own maxSurge and no pod missing. Its own
+     * maxUnavailable holds only where its own maxSurge is 0: everywhere else it is mostly the 25 % that the API server
+     * fills in, nobody's wish.
+     *
+     * <p>Example: 4 pods, own maxSurge 0 and maxUnavailable 25 %: the release takes one pod away before it starts
+     * another. Of 3 pods 25 % is none; one may be missing then, as in a rolling update.
+     */
+    static SurgeLimits surgeLimits(ReleaseSpec spec, Deployment stable) {
+        String surge = spec.limits().maxSurge().orElseGet(() -> own(stable, RollingUpdateDeployment::getMaxSurge));
+        if (!ownHolds(spec, stable)) {
+            return new SurgeLimits(surge, spec.limits().maxUnavailable().orElse("0"));
+        }
+        Integer replicas = stable.getSpec().getReplicas();
+        SurgeLimits own = new SurgeLimits(surge, own(stable, RollingUpdateDeployment::getMaxUnavailable));
+        return own.unavailable(replicas == null ? 1 : replicas) > 0 ? own : new SurgeLimits(surge, "1");
+    }
+
+    /** Whether the Deployment's own maxUnavailable is agreed, since it allows no pod above its number. */
+    static boolean ownHolds(ReleaseSpec spec, Deployment stable) {
+        return spec.limits().maxSurge().isEmpty()
+                && spec.limits().maxUnavailable().isEmpty()
+                && own(stable, RollingUpdateDeployment::getMaxSurge).matches("0+%?");
+    }
+
+    private static String own(Deployment stable, Function<RollingUpdateDeployment, IntOrString> amount) {
+        return Optional.ofNullable(stable.getSpec().getStrategy())
+                .map(strategy -> strategy.getRollingUpdate())
+                .map(amount)
+                .map(each -> each.getStrVal() != null ? each.getStrVal() : String.valueOf(each.getIntVal()))
+                .orElse(DEFAULT);
+    }
+}

@@ -1,0 +1,59 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.release.state.FinishStep;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import java.util.List;
+
+/** Reads the fields and labels that only Deployments and their ReplicaSets have. */
+public final class Deployments {
+    /** The deployment controller's annotation. */
+    public static final String REVISION = "deployment.kubernetes.io/revision";
+
+    private Deployments() {}
+
+    /** Whether the release has paused this canary for the handover. */
+    static boolean handingOver(Deployment canary) {
+        return FinishStep.HANDOVER.label().equals(Workloads.label(canary, ReleaseLabels.STEP));
+    }
+
+    /** Whether the deployment controller has seen the latest spec. */
+    public static boolean observed(Deployment deployment) {
+        Long seen =
+                deployment.getStatus() == null ? null : deployment.getStatus().getObservedGeneration();
+        Long now = deployment.getMetadata().getGeneration();
+        return now == null || seen != null && seen >= now;
+    }
+
+    /** The revision number; 0 if it has none. */
+    public static long revision(ReplicaSet set) {
+        try {
+            return Workloads.annotation(set, REVISION).map(Long::parseLong).orElse(0L);
+        } catch (NumberFormatException e) {
+            // As Kubernetes' own function Revision: a value that is not a number counts as 0.
+            return 0;
+        }
+    }
+
+    static WorkloadRevision asRevision(ReplicaSet set) {
+        return new WorkloadRevision(set, revision(set), set.getSpec().getTemplate());
+    }
+
+    static List<WorkloadRevision> asRevisions(List<ReplicaSet> sets) {
+        return sets.stream().map(Deployments::asRevision).toList();
+    }
+
+    /** The revisions of a snapshot, which are ReplicaSets if the workload is a Deployment. */
+    static List<ReplicaSet> replicaSets(List<? extends HasMetadata> revisions) {
+        return revisions.stream().map(ReplicaSet.class::cast).toList();
+    }
+
+    static String hash(ReplicaSet set) {
+        return Workloads.label(set, TemplateHash.POD_TEMPLATE_HASH);
+    }
+}

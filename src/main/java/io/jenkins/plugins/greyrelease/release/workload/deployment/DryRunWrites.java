@@ -1,0 +1,88 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSetBuilder;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.release.preflight.DryRuns;
+import io.jenkins.plugins.greyrelease.release.preflight.TemplateChanges;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Sends the writes that are special to releases as server-side dry runs: creating the canary, and parking a ReplicaSet
+ * for the hand-over. A policy of the cluster may refuse or change them, and that must be known before the app is
+ * locked.
+ */
+final class DryRunWrites {
+    private final Cluster cluster;
+
+    DryRunWrites(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /**
+     * Each problem in a sentence. Fails with a {@link KubeException} if the cluster does not answer.
+     *
+     * @param terms of the release to be
+     * @param owned the stable Deployment's ReplicaSets
+     */
+    CompletableFuture<List<String>> problems(
+            Deployment stable, RolloutTerms terms, int desired, List<ReplicaSet> owned) {
+        Deployment canary = CanaryDeployment.build(stable, owned, terms, desired);
+        CompletableFuture<List<String>> created = cluster.create(Kind.DEPLOYMENT, canary, WriteOptions.DRY_RUN)
+                .handle((answer, failure) -> failure == null
+                        ? changed(terms, answer.getSpec().getTemplate())
+                        : DryRuns.refused(cluster, "create a canary beside " + terms.app(), failure));
+        CompletableFuture<List<String>> parked = owned.stream()
+                .max(Comparator.comparingLong(Deployments::revision))
+                .map(newest -> park(stable, newest))
+                .orElseGet(() -> CompletableFuture.completedFuture(List.of()));
+        return created.thenCombine(parked, (some, more) -> {
+            List<String> all = new ArrayList<>(some);
+            all.addAll(more);
+            return all;
+        });
+    }
+
+    private CompletableFuture<List<String>> park(Deployment stable, ReplicaSet set) {
+        // no resourceVersion, so that the dry run does not conflict with the frequent changes of the status
+        ReplicaSet any = new ReplicaSetBuilder(set)
+                .editMetadata()
+                .withResourceVersion(null)
+                .endMetadata()
+                .build();
+        ReplicaSet parked = ReplicaSetWrites.parked(any, stable.getSpec().getSelector());
+        return cluster.update(Kind.REPLICA_SET, any, parked, WriteOptions.DRY_RUN)
+                .handle((answer, failure) -> failure == null
+                        ? List.of()
+                        : DryRuns.refused(
+                                cluster,
+                                "change the labels of " + Workloads.named(set)
+                                        + ", which the hand-over at the end of a release needs",
+                                failure));
+    }
+
+    private static List<String> changed(RolloutTerms terms, PodTemplateSpec answer) {
+        return TemplateHash.same(answer, terms.template())
+                ? List.of()
+                : List.of("a policy of the cluster gives the pods of a canary another template than those of "
+                        + terms.app()
+                        + " (" + String.join("; ", TemplateChanges.of(terms.app(), terms.template(), answer))
+                        + "), so the canary's could not be handed over. Let the policy write the same for both, or"
+                        + " leave out Deployments with the label " + ReleaseLabels.TRACK
+                        + "=canary, such as by the objectSelector of a"
+                        + " webhook: {matchExpressions: [{key: " + ReleaseLabels.TRACK
+                        + ", operator: NotIn, values: [canary]}]}");
+    }
+}

@@ -1,0 +1,304 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
+import io.jenkins.plugins.greyrelease.kube.DeleteOptions.Propagation;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
+import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.state.FinishStep;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.CountText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The first half of the hand-over, up to the canary's deletion: the canary's ReplicaSet, with its pods, goes to the
+ * stable Deployment. Every step is decided from the cluster's state alone, so the next process can continue wherever
+ * one has died.
+ *
+ * <p>It depends on how the deployment controller treats a paused Deployment (sync.go: {@code sync}, {@code scale};
+ * deployment_util.go: {@code FindActiveOrLatest}): it creates no ReplicaSet, and scales the only active one to
+ * {@code spec.replicas}. So stable must own no ReplicaSet while its {@code replicas} is written. And the controller
+ * must have seen that number before the template is written: a cache that is one write behind then still has the right
+ * number of pods.
+ */
+final class HandOverDecision {
+    private HandOverDecision() {}
+
+    /**
+     * The next action. A hand-over that has begun is finished whatever the goal is, unless an edit by somebody else
+     * or a canary without enough pods prevents it.
+     */
+    static RolloutAction next(DeploymentView view) {
+        if (!view.canaryLives()) {
+            return AdoptionDecision.next(view);
+        }
+        Deployment canary = view.canary().orElseThrow();
+        return ExternalEditDecision.absorbScale(view)
+                .or(() -> edited(view))
+                .or(() -> ExternalEditDecision.canaryEdited(view, canary))
+                .or(() -> disturbed(view))
+                .or(() -> prepare(view, canary))
+                .or(() -> ready(view, canary))
+                .or(() -> park(view))
+                .or(() -> dress(view))
+                .orElseGet(() -> release(view, canary));
+    }
+
+    /** Handles a changed template: admission changed the one that we wrote, or somebody wrote another one. */
+    private static Optional<RolloutAction> edited(DeploymentView view) {
+        if (!ExternalEditDecision.templateEdited(view)) {
+            return Optional.empty();
+        }
+        boolean ours = view.dressed()
+                && view.stableLabel(ReleaseLabels.GENERATION)
+                        .equals(String.valueOf(view.stable().getMetadata().getGeneration()));
+        if (!ours && view.goal() instanceof RolloutGoal.Back) {
+            return Optional.of(abandon(view, "somebody changed its pod template, which it keeps"));
+        }
+        return Optional.of(
+                ours
+                        ? undo(
+                                view,
+                                FinishStep.ROLL,
+                                "its template came back changed by admission, so the ReplicaSet would not fit")
+                        : ExternalEditDecision.edited(view));
+    }
+
+    /** Gives up the hand-over in a rollback: stable creates the pods of its template, and the canary is removed. */
+    private static RolloutAction abandon(DeploymentView view, String because) {
+        return DeploymentEdit.of(view.stable())
+                .label(ReleaseLabels.STEP, "")
+                .label(ReleaseLabels.PHASE, RollbackDecision.phase(view).label())
+                .paused(false)
+                .replicas(view.desired())
+                .says(ReleaseEvent.Kind.HANDOVER)
+                .writeLive("give the hand-over of " + view.terms().app() + " up: " + because);
+    }
+
+    /**
+     * Waits for pods of the canary, which may never come: the app was scaled up, or pods were lost. So the deadline of
+     * a batch holds, and a rollback need not wait while stable has the old template.
+     */
+    private static RolloutAction untilServing(DeploymentView view, String how) {
+        String serving = view.fresh().available() + " of " + view.desired();
+        if (view.goal() instanceof RolloutGoal.Back && !view.dressed()) {
+            return abandon(view, "only " + serving + " pods of the canary serve");
+        }
+        String what = "canary " + view.terms().canaryName() + " to " + how + ": " + serving;
+        return view.goal() instanceof RolloutGoal.Promote
+                ? CanaryHealth.late(view, serving + " pods serve, which")
+                        .orElseGet(() -> new Wait(what, view.untilDeadline()))
+                : new Wait(what, Duration.ZERO);
+    }
+
+    /** Handles a stable Deployment that somebody has resumed or scaled, so that it creates pods. */
+    private static Optional<RolloutAction> disturbed(DeploymentView view) {
+        boolean awake = !Workloads.paused(view.stable());
+        boolean makesPods = view.old().spec() > 0 || view.old().active() > 0;
+        if (view.stableSpec() > 0 && (awake || makesPods)) {
+            return relief(view)
+                    .or(() -> Optional.of(undo(view, FinishStep.HANDOVER, "somebody un-paused or scaled it")));
+        }
+        if (awake) {
+            return Optional.of(DeploymentEdit.of(view.stable())
+                    .paused(true)
+                    .writeLive("pause " + view.terms().app() + " again for the hand-over"));
+        }
+        return makesPods
+                ? Optional.of(new Wait(
+                        "the last " + CountText.of(view.old().active(), "pod") + " of stable "
+                                + view.terms().app() + " to go",
+                        Duration.ZERO))
+                : Optional.empty();
+    }
+
+    /** Somebody scaled stable up, and those pods may be needed by now: scales the canary up before they go. */
+    private static Optional<RolloutAction> relief(DeploymentView view) {
+        boolean needed = ScaleSteps.down(view.stableSpec(), 0, view.freshCertain(), view.keeps()) < view.stableSpec();
+        if (!needed || !view.canaryLives() || view.old().available() == 0) {
+            return Optional.empty();
+        }
+        Deployment canary = view.canary().orElseThrow();
+        return Optional.of(
+                view.canarySpec() < view.desired()
+                        ? sized(view, canary)
+                        : untilServing(view, "serve instead of stable"));
+    }
+
+    private static RolloutAction sized(DeploymentView view, Deployment canary) {
+        return DeploymentEdit.of(canary)
+                .label(ReleaseLabels.ALLOWED, view.desired())
+                .label(ReleaseLabels.DESIRED, view.desired())
+                .replicas(view.desired())
+                .writeLive("scale canary " + view.terms().canaryName() + " from " + view.canarySpec() + " to "
+                        + view.desired() + ": so many are wanted by now");
+    }
+
+    /** Returns to the state before the number was written, with the old template if it is still known. */
+    private static RolloutAction undo(DeploymentView view, FinishStep step, String because) {
+        DeploymentEdit edit = DeploymentEdit.of(view.stable())
+                .label(ReleaseLabels.STEP, step.label())
+                .paused(true)
+                .replicas(0);
+        origin(view)
+                .filter(old -> !TemplateHash.is(view.stableLabel(ReleaseLabels.TEMPLATE), old))
+                .ifPresent(old -> edit.template(old, view.stable().getMetadata().getGeneration()));
+        return edit.says(ReleaseEvent.Kind.HANDOVER)
+                .writeLive("put " + view.terms().app() + " back to before the hand-over: " + because);
+    }
+
+    private static Optional<PodTemplateSpec> origin(DeploymentView view) {
+        return view.old().sets().stream()
+                .map(rs -> TemplateHash.withoutHash(rs.getSpec().getTemplate()))
+                .filter(template -> TemplateHash.is(view.stableLabel(ReleaseLabels.ORIGIN), template))
+                .findFirst();
+    }
+
+    /** Pauses the canary and scales it to the present desired number. */
+    private static Optional<RolloutAction> prepare(DeploymentView view, Deployment canary) {
+        if (handed(view).isEmpty()) {
+            // A paused Deployment creates no ReplicaSet: somebody deleted it.
+            return Optional.of(
+                    Workloads.paused(canary)
+                            ? DeploymentEdit.of(canary)
+                                    .paused(false)
+                                    .writeLive("un-pause canary " + view.terms().canaryName()
+                                            + ": somebody deleted its ReplicaSet")
+                            : new Wait(
+                                    "canary " + view.terms().canaryName() + " to make its ReplicaSet", Duration.ZERO));
+        }
+        if (!Workloads.paused(canary)) {
+            return Optional.of(DeploymentEdit.of(canary)
+                    .paused(true)
+                    .writeLive("pause canary " + view.terms().canaryName() + " for the hand-over"));
+        }
+        if (view.canarySpec() != view.desired()) {
+            return Optional.of(sized(view, canary));
+        }
+        return Optional.empty();
+    }
+
+    /** Waits until the deployment controller has seen both pauses and the canary has the desired pods. */
+    private static Optional<RolloutAction> ready(DeploymentView view, Deployment canary) {
+        if (!Deployments.observed(view.stable()) || !Deployments.observed(canary)) {
+            return Optional.of(new Wait("the deployment controller to see what was written", Duration.ZERO));
+        }
+        ReplicaSet handed = handed(view).orElseThrow();
+        if (Workloads.replicas(handed) != view.desired() || view.fresh().spec() != view.desired()) {
+            return Optional.of(new Wait(
+                    "canary " + view.terms().canaryName() + " to have one ReplicaSet of "
+                            + CountText.of(view.desired(), "pod"),
+                    Duration.ZERO));
+        }
+        if (view.stableSpec() == 0 && view.fresh().available() < view.floor()) {
+            return Optional.of(untilServing(view, "serve"));
+        }
+        return Optional.empty();
+    }
+
+    /** Makes the canary's ReplicaSet the newest revision. */
+    private static Optional<RolloutAction.Write> stamp(DeploymentView view) {
+        long newest = view.old().sets().stream()
+                .mapToLong(Deployments::revision)
+                .max()
+                .orElse(0);
+        return handed(view)
+                .filter(set -> Deployments.revision(set) <= newest)
+                .map(set -> ReplicaSetWrites.stamp(set, newest + 1));
+    }
+
+    /** The canary's ReplicaSet of the new template. */
+    static Optional<ReplicaSet> handed(DeploymentView view) {
+        return view.fresh().sets().stream()
+                .filter(rs -> rs.getMetadata().getDeletionTimestamp() == null)
+                .filter(rs -> TemplateHash.same(
+                        rs.getSpec().getTemplate(), view.terms().template()))
+                .findFirst();
+    }
+
+    /** Parks the ReplicaSets of the stable Deployment, until it owns none; the canary's becomes the newest revision. */
+    private static Optional<RolloutAction> park(DeploymentView view) {
+        List<ReplicaSet> owned = view.old().sets().stream()
+                .filter(rs -> Workloads.owns(view.stable(), rs))
+                .toList();
+        List<ReplicaSet> parked =
+                view.old().sets().stream().filter(Workloads::isParked).toList();
+        List<ReplicaSet> parking = new ArrayList<>();
+        List<RolloutAction.Write> writes = new ArrayList<>(stamp(view).stream().toList());
+        for (ReplicaSet set : owned) {
+            if (Workloads.isParked(set) || set.getMetadata().getDeletionTimestamp() != null) {
+                continue;
+            }
+            if (TemplateHash.same(set.getSpec().getTemplate(), view.terms().template())) {
+                writes.add(ReplicaSetWrites.delete(
+                        set, "it equals the new template; the canary's takes its place in history"));
+            } else if (hasTwin(parked, set)) {
+                writes.add(ReplicaSetWrites.delete(set, "it is an empty double of a parked one"));
+            } else if (!hasTwin(parking, set)) { // else its twin has to be parked first
+                writes.add(ReplicaSetWrites.park(set, view.stable().getSpec().getSelector()));
+                parking.add(set);
+            }
+        }
+        return RolloutAction.Together.of(writes).or(() -> owned.stream()
+                .findFirst()
+                .map(set -> new Wait("the deployment controller to let go of " + Workloads.named(set), Duration.ZERO)));
+    }
+
+    /** Whether one of the others has the same template. */
+    static boolean hasTwin(List<ReplicaSet> others, ReplicaSet set) {
+        return others.stream()
+                .anyMatch(other -> TemplateHash.same(
+                        other.getSpec().getTemplate(), set.getSpec().getTemplate()));
+    }
+
+    /** Writes the number of replicas, then the template. The controller must have seen each write before the next. */
+    private static Optional<RolloutAction> dress(DeploymentView view) {
+        if (view.stableSpec() != view.desired()) {
+            return Optional.of(DeploymentEdit.of(view.stable())
+                    .replicas(view.desired())
+                    .writeLive("write " + CountText.of(view.desired(), "pod") + " into the paused "
+                            + view.terms().app()));
+        }
+        if (!view.dressed()) {
+            return Optional.of(DeploymentEdit.of(view.stable())
+                    .template(
+                            view.terms().template(), view.stable().getMetadata().getGeneration())
+                    .writeLive("write the new template into the paused "
+                            + view.terms().app()));
+        }
+        boolean fits = handed(view)
+                .filter(rs -> TemplateHash.same(
+                        rs.getSpec().getTemplate(), view.stable().getSpec().getTemplate()))
+                .isPresent();
+        return fits
+                ? Optional.empty()
+                : Optional.of(undo(view, FinishStep.ROLL, "its template is not the one of the canary's ReplicaSet"));
+    }
+
+    /**
+     * Deletes the canary and orphans its ReplicaSet. Never with Background: that would delete the ReplicaSet and every
+     * pod.
+     */
+    private static RolloutAction release(DeploymentView view, Deployment canary) {
+        DeleteOptions exactly = DeleteOptions.of(
+                        Propagation.ORPHAN, canary.getMetadata().getUid())
+                .at(canary.getMetadata().getResourceVersion());
+        return new RolloutAction.Delete<>(
+                Kind.DEPLOYMENT,
+                view.terms().namespace(),
+                view.terms().canaryName(),
+                exactly,
+                "delete canary " + view.terms().canaryName() + " without its ReplicaSet",
+                true);
+    }
+}

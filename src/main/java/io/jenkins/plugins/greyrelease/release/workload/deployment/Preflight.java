@@ -1,0 +1,247 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
+import io.jenkins.plugins.greyrelease.kube.Right;
+import io.jenkins.plugins.greyrelease.kube.RightsReview;
+import io.jenkins.plugins.greyrelease.kube.Role;
+import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.plan.Problems;
+import io.jenkins.plugins.greyrelease.release.PodImages;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.preflight.ConfigCheck;
+import io.jenkins.plugins.greyrelease.release.preflight.TrafficPreflight;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.template.ImageSources;
+import io.jenkins.plugins.greyrelease.release.template.LastApplied;
+import io.jenkins.plugins.greyrelease.release.template.RequestedTemplate;
+import io.jenkins.plugins.greyrelease.release.traffic.TrafficBackends;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightResult.Limits;
+import io.jenkins.plugins.greyrelease.runtime.Causes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks whether a release may begin in one cluster, and asks the cluster's registry for the image. Reads and dry runs
+ * only: nothing is changed. All problems are reported together, except where one hides another: missing rights come
+ * first, since nothing can be read without them.
+ */
+public final class Preflight {
+    private final Cluster cluster;
+    private final ImageSources supply;
+    private final ReleaseSpec spec;
+    private final PreflightReader reader;
+    private final String release;
+    private final TrafficBackends traffic;
+    private final Optional<String> unknown;
+
+    /**
+     * @param asked the release as it is in every cluster
+     * @param release id that a new release would have
+     * @param supply where images come from
+     * @param traffic in which kinds of objects requests can be divided
+     */
+    public Preflight(
+            FleetMember member, ReleaseSpec asked, String release, ImageSources supply, TrafficBackends traffic) {
+        this.cluster = member.cluster();
+        this.supply = supply;
+        this.spec = supply.in(member.spec(), asked);
+        this.reader = new PreflightReader(cluster, spec.namespace());
+        this.release = release;
+        this.traffic = traffic;
+        this.unknown = supply.unknown(member.spec(), asked);
+    }
+
+    /** Never fails. */
+    public CompletableFuture<PreflightResult> check() {
+        if (unknown.isPresent()) {
+            return CompletableFuture.completedFuture(new PreflightResult.NoAnswer(
+                    cluster.name(),
+                    new KubeException(
+                            cluster.name(), "find out where its images are", Reason.UNREACHABLE, 0, unknown.get())));
+        }
+        return reader.find(Kind.DEPLOYMENT, spec.app())
+                .thenCompose(found -> found.isEmpty() ? absent() : present(found.get()))
+                .exceptionally(failure -> {
+                    Throwable cause = Causes.of(failure);
+                    if (cause instanceof KubeException kube) {
+                        return kube.passing()
+                                ? new PreflightResult.NoAnswer(cluster.name(), kube)
+                                : refused(Optional.empty(), List.of(kube.getMessage()));
+                    }
+                    throw new CompletionException(cause);
+                });
+    }
+
+    private CompletableFuture<PreflightResult> absent() {
+        return reader.find(Kind.STATEFUL_SET, spec.app())
+                .thenCombine(reader.find(Kind.DAEMON_SET, spec.app()), (statefulSet, daemonSet) -> {
+                    if (statefulSet.isPresent() || daemonSet.isPresent()) {
+                        return refused(
+                                Optional.empty(),
+                                List.of(spec.app() + " in namespace " + spec.namespace() + " is a "
+                                        + (statefulSet.isPresent() ? "StatefulSet" : "DaemonSet")
+                                        + ": its pods have identities that a second Deployment cannot take over;"
+                                        + " only Deployments can be released in batches"));
+                    }
+                    return refused(
+                            Optional.empty(),
+                            List.of("there is no Deployment " + spec.app() + " in namespace " + spec.namespace()
+                                    + "; check app and namespace, or leave this cluster out"));
+                });
+    }
+
+    private CompletableFuture<PreflightResult> present(Deployment stable) {
+        var labels = stable.getMetadata().getLabels();
+        if (labels != null && labels.containsKey(ReleaseLabels.RELEASE)) {
+            return CompletableFuture.completedFuture(new PreflightResult.InProgress(cluster.name(), stable));
+        }
+        List<Right> rights = new ArrayList<>(Role.RELEASE.rights());
+        if (spec.traffic().setsRoutes()) {
+            rights.addAll(Role.TRAFFIC.rights());
+            traffic.of(spec.traffic().routes()).stream()
+                    .filter(backend -> !backend.isFound())
+                    .forEach(backend -> rights.add(Right.ofRoutes(backend.kind())));
+        }
+        if (spec.change().config().isPresent()) {
+            rights.addAll(Role.CONFIG.rights());
+        }
+        // at the same time: rights are missing once, and then it does not matter what else went wrong
+        CompletableFuture<PreflightObjects> read = reader.read(stable);
+        return RightsReview.missing(cluster, rights, spec.namespace())
+                .thenCompose(missing -> missing.isEmpty()
+                        ? read.thenCompose(this::judge)
+                        : CompletableFuture.completedFuture(refused(
+                                Optional.of(stable),
+                                missing.stream().map(Right.Lack::words).toList())));
+    }
+
+    private CompletableFuture<PreflightResult> judge(PreflightObjects facts) {
+        Problems problems = new Problems();
+        return RequestedTemplate.of(
+                        cluster, Kind.DEPLOYMENT, spec.change(), facts.stable(), facts.revisions(), problems)
+                .thenCompose(wanted -> new TrafficPreflight(cluster, spec, release, traffic)
+                        .check(
+                                facts.services(),
+                                facts.stable().getSpec().getTemplate(),
+                                pods -> Neighbours.among(facts.replicaSets(), pods, List.of(spec.app())))
+                        .thenCompose(findings -> judge(facts, wanted, findings, problems)));
+    }
+
+    private CompletableFuture<PreflightResult> judge(
+            PreflightObjects facts,
+            Optional<PodTemplateSpec> wanted,
+            TrafficPreflight.Findings routes,
+            Problems problems) {
+        routes.problems().forEach(problems::add);
+        if (wanted.isEmpty()) {
+            return CompletableFuture.completedFuture(refused(Optional.of(facts.stable()), problems.found()));
+        }
+        if (TemplateHash.same(wanted.get(), facts.stable().getSpec().getTemplate())) {
+            return CompletableFuture.completedFuture(new PreflightResult.Done(cluster.name(), facts.stable()));
+        }
+        PreflightRules.check(facts, spec, wanted.get(), spec.app() + "-" + release, problems);
+        Autoscalers autoscalers = PreflightRules.autoscalers(facts);
+        Limits limits = DeploymentLimits.of(spec, facts.stable(), autoscalers);
+        PreflightRules.limits(facts, spec, wanted.get(), limits, problems);
+        return supply.of(wanted.get(), facts.stable().getSpec().getTemplate(), earlier(facts))
+                .thenCompose(answer -> {
+                    answer.lacks().forEach(problems::add);
+                    return problems.none()
+                            ? admitted(
+                                    new PreflightResult.Ready(
+                                            cluster.name(),
+                                            facts.stable(),
+                                            wanted.get(),
+                                            autoscalers,
+                                            limits,
+                                            remarks(facts.stable(), answer.unproven(), routes.warnings()),
+                                            routes.routes()),
+                                    facts)
+                            : CompletableFuture.completedFuture(refused(Optional.of(facts.stable()), problems.found()));
+                });
+    }
+
+    /** Images in the app's history here: nodes may still have them. */
+    private static Set<String> earlier(PreflightObjects facts) {
+        return facts.owned().stream()
+                .flatMap(each -> PodImages.of(each.getSpec().getTemplate()).stream())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The template as webhooks and defaults leave it: on the stable Deployment first, then on a canary. */
+    private CompletableFuture<PreflightResult> admitted(PreflightResult.Ready asked, PreflightObjects facts) {
+        Deployment stable = facts.stable();
+        return cluster.update(
+                        Kind.DEPLOYMENT,
+                        stable,
+                        WorkloadFields.withTemplate(stable, asked.template()),
+                        WriteOptions.DRY_RUN)
+                .thenCompose(answer -> {
+                    PodTemplateSpec template = answer.getSpec().getTemplate();
+                    if (TemplateHash.same(template, stable.getSpec().getTemplate())) {
+                        return CompletableFuture.completedFuture(new PreflightResult.Done(cluster.name(), stable));
+                    }
+                    Limits limits = asked.limits();
+                    return new DryRunWrites(cluster)
+                            .problems(stable, terms(template, limits), limits.desired(), facts.owned())
+                            .thenCombine(
+                                    new ConfigCheck(cluster, spec, release).problems(template),
+                                    (some, more) -> Stream.concat(some.stream(), more.stream())
+                                            .toList())
+                            .thenApply(problems ->
+                                    problems.isEmpty() ? asked.with(template) : refused(Optional.of(stable), problems));
+                });
+    }
+
+    private List<String> remarks(Deployment stable, List<String> unproven, List<String> warnings) {
+        List<String> all = new ArrayList<>(unproven);
+        all.addAll(warnings);
+        if (!spec.gitopsHandled()) {
+            PreflightRules.controlled(stable).ifPresent(all::add);
+        }
+        return all;
+    }
+
+    /** The specification for building the canary that the dry run creates. */
+    private RolloutTerms terms(PodTemplateSpec template, Limits limits) {
+        return new RolloutTerms(
+                spec.app(),
+                spec.namespace(),
+                release,
+                1,
+                false,
+                template,
+                "",
+                limits.surge(),
+                limits.surgeLimits(),
+                limits.minReady(),
+                limits.maxReplicas(),
+                "",
+                LastApplied.names(spec.change()),
+                spec.limits(),
+                spec.timing(),
+                spec.failures(),
+                spec.traffic());
+    }
+
+    private PreflightResult refused(Optional<Deployment> stable, List<String> problems) {
+        return new PreflightResult.Refused(cluster.name(), problems, stable);
+    }
+}

@@ -1,0 +1,101 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
+import io.jenkins.plugins.greyrelease.release.decide.AutoscalerDecision;
+import io.jenkins.plugins.greyrelease.release.state.FinishStep;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
+import io.jenkins.plugins.greyrelease.runtime.CountText;
+import java.util.Optional;
+
+/**
+ * Prepares the hand-over: scales the canary to all pods and stable to zero, and waits until stable's last pods are
+ * gone. The release can still roll back.
+ */
+final class PromotionDecision {
+    private PromotionDecision() {}
+
+    /** The next action in a cluster whose batches have all passed. */
+    static RolloutAction next(DeploymentView view) {
+        if (!view.canaryLives()) {
+            // There is no canary to promote: somebody deleted it, or there was no batch yet and it may still be
+            // created.
+            return BatchDecision.begin(view, !view.phaseIs(ReleasePhase.PROMOTE));
+        }
+        Optional<RolloutAction> before = BatchDecision.towards(view, view.desired(), 0)
+                .or(() -> trim(view))
+                .or(() -> AutoscalerDecision.freeze(view, view.stableIsDesired()))
+                .or(() -> drain(view));
+        if (before.isEmpty()) {
+            return enter(view);
+        }
+        return view.phaseIs(ReleasePhase.PROMOTE)
+                ? before.get()
+                : DeploymentEdit.of(view.stable())
+                        .label(ReleaseLabels.PHASE, ReleasePhase.PROMOTE.label())
+                        .write("promote canary " + view.terms().canaryName());
+    }
+
+    /** Scales the canary down if it has more pods than the app wants by now. */
+    private static Optional<RolloutAction> trim(DeploymentView view) {
+        Deployment canary = view.canary().orElseThrow();
+        return view.canarySpec() > view.desired()
+                ? Optional.of(RollbackDecision.shrink(view, canary, view.desired()))
+                : Optional.empty();
+    }
+
+    private static Optional<RolloutAction> drain(DeploymentView view) {
+        int current = view.stableSpec();
+        if (current > 0 && view.old().active() > current) {
+            return Optional.of(
+                    new Wait("stable " + view.terms().app() + " to shrink to " + current, view.untilDeadline()));
+        }
+        int slice = ScaleSteps.drain(current, view.maxSurge(), view.maxUnavailable());
+        int down = ScaleSteps.down(current, current - slice, view.freshCertain(), view.keeps());
+        if (down > 0) {
+            return Optional.of(DeploymentEdit.of(view.stable())
+                    .label(ReleaseLabels.STEP, FinishStep.DRAIN.label())
+                    .label(ReleaseLabels.DESIRED, view.desired())
+                    .replicas(current - down)
+                    .writeLive("scale stable " + view.terms().app() + " from " + current + " to " + (current - down)
+                            + ": canary " + view.terms().canaryName() + " serves with "
+                            + CountText.of(view.fresh().available(), "pod")));
+        }
+        return current == 0 ? Optional.empty() : Optional.of(last(view));
+    }
+
+    private static RolloutAction last(DeploymentView view) {
+        return CanaryHealth.late(view, "stable " + view.terms().app())
+                .orElseGet(() -> new Wait(
+                        "the last " + CountText.of(view.old().active(), "pod") + " of stable "
+                                + view.terms().app() + " to go",
+                        view.untilDeadline()));
+    }
+
+    private static RolloutAction enter(DeploymentView view) {
+        if (HandOverDecision.handed(view).isEmpty()) {
+            return new Wait("canary " + view.terms().canaryName() + " to make its ReplicaSet", view.untilDeadline());
+        }
+        Deployment canary = view.canary().orElseThrow();
+        if (!Deployments.handingOver(canary)) {
+            // This comes first, and the label is on the canary: somebody who removes stable's labels will not know of
+            // it. It also says that all batches have passed, if stable does not say so yet.
+            return DeploymentEdit.of(canary)
+                    .label(ReleaseLabels.STEP, FinishStep.HANDOVER.label())
+                    .paused(true)
+                    .writeLive("pause canary " + view.terms().canaryName() + " before the hand-over");
+        }
+        if (!view.old().gone()) {
+            return last(view);
+        }
+        return DeploymentEdit.of(view.stable())
+                .label(ReleaseLabels.PHASE, ReleasePhase.PROMOTE.label())
+                .label(ReleaseLabels.STEP, FinishStep.HANDOVER.label())
+                .paused(true)
+                .says(ReleaseEvent.Kind.HANDOVER)
+                .writeLive("pause " + view.terms().app() + " for the hand-over");
+    }
+}

@@ -1,0 +1,67 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSetStatus;
+import io.jenkins.plugins.greyrelease.release.snapshot.AppSnapshot;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
+import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Counts the pods of the two versions by the templates of their ReplicaSets, whichever Deployment owns those. */
+final class ReplicaSetPods {
+    private ReplicaSetPods() {}
+
+    /** What ReplicaSets say of their pods; {@code fresh} is the template of the new version. */
+    static PodCounts count(List<ReplicaSet> sets, Optional<PodTemplateSpec> fresh) {
+        int[] pods = new int[2];
+        int[] ready = new int[2];
+        for (ReplicaSet set : sets) {
+            PodTemplateSpec template = set.getSpec().getTemplate();
+            int side =
+                    fresh.filter(wanted -> TemplateHash.same(template, wanted)).isPresent() ? 1 : 0;
+            ReplicaSetStatus status = set.getStatus() == null ? new ReplicaSetStatus() : set.getStatus();
+            pods[side] += Objects.requireNonNullElse(status.getReplicas(), 0);
+            ready[side] += Objects.requireNonNullElse(status.getReadyReplicas(), 0);
+        }
+        return new PodCounts(pods[0], ready[0], pods[1], ready[1]);
+    }
+
+    /** Counts the pods of a snapshot; {@code terms} say which template is the new one. */
+    static PodCounts count(AppSnapshot seen, RolloutTerms terms) {
+        Map<String, ReplicaSet> sets = new TreeMap<>();
+        Deployments.replicaSets(seen.revisions())
+                .forEach(set -> sets.put(set.getMetadata().getUid(), set));
+        Set<String> target = new TreeSet<>();
+        Set<String> owners = new TreeSet<>();
+        int[] pods = new int[2];
+        int[] ready = new int[2];
+        for (Pod pod : seen.pods()) {
+            String owner = Workloads.controller(pod.getMetadata())
+                    .map(reference -> reference.getUid())
+                    .orElse("");
+            ReplicaSet set = sets.get(owner);
+            if (set == null || PodState.ended(pod)) {
+                continue;
+            }
+            if (owners.add(owner) && TemplateHash.same(set.getSpec().getTemplate(), terms.template())) {
+                target.add(owner);
+            }
+            // the template of a revert is the old version's
+            int side = target.contains(owner) != terms.revert() ? 1 : 0;
+            pods[side]++;
+            ready[side] += PodState.active(pod) && PodState.ready(pod) ? 1 : 0;
+        }
+        return new PodCounts(pods[0], ready[0], pods[1], ready[1]);
+    }
+}

@@ -1,0 +1,151 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSetBuilder;
+import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
+import io.jenkins.plugins.greyrelease.kube.DeleteOptions.Propagation;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The writes to ReplicaSets that a hand-over needs. All of them are decided again on a live read. */
+public final class ReplicaSetWrites {
+    /** The value that the selector's labels have on a parked ReplicaSet; no Deployment selects it. */
+    private static final String ASIDE = "grey-release-parked";
+
+    private ReplicaSetWrites() {}
+
+    public static RolloutAction.Write stamp(ReplicaSet set, long revision) {
+        ReplicaSet stamped = new ReplicaSetBuilder(set)
+                .editMetadata()
+                .addToAnnotations(Deployments.REVISION, Long.toString(revision))
+                .endMetadata()
+                .build();
+        return update(set, stamped, "stamp replicaset/" + name(set) + " with revision " + revision);
+    }
+
+    public static RolloutAction.Write park(ReplicaSet set, LabelSelector selector) {
+        return update(set, parked(set, selector), "park replicaset/" + name(set));
+    }
+
+    /**
+     * The parked ReplicaSet: the labels that the Deployment's selector names get another value, so that no Deployment
+     * adopts it. They are not removed, and the others stay, because policies may demand labels on every workload.
+     */
+    public static ReplicaSet parked(ReplicaSet set, LabelSelector selector) {
+        Map<String, String> labels = set.getMetadata().getLabels() == null
+                ? Map.of()
+                : set.getMetadata().getLabels();
+        Map<String, String> aside = new TreeMap<>(labels);
+        Optional.ofNullable(selector.getMatchLabels()).orElse(Map.of()).keySet().forEach(key -> aside.put(key, ASIDE));
+        for (LabelSelectorRequirement each :
+                Optional.ofNullable(selector.getMatchExpressions()).orElse(List.of())) {
+            if (each.getOperator().equals("In")) {
+                aside.put(each.getKey(), ASIDE);
+            } else if (each.getOperator().equals("Exists")) {
+                aside.remove(each.getKey());
+            }
+        }
+        return new ReplicaSetBuilder(set)
+                .editMetadata()
+                .withLabels(aside)
+                .addToAnnotations(ReleaseLabels.PARKED, write(new TreeMap<>(labels)))
+                .endMetadata()
+                .build();
+    }
+
+    public static RolloutAction.Write unpark(ReplicaSet set) {
+        Map<String, String> labels =
+                new TreeMap<>(Optional.ofNullable(set.getMetadata().getLabels()).orElse(Map.of()));
+        labels.putAll(read(Workloads.annotation(set, ReleaseLabels.PARKED).orElse("{}"), set));
+        ReplicaSet back = new ReplicaSetBuilder(set)
+                .editMetadata()
+                .withLabels(labels)
+                .removeFromAnnotations(ReleaseLabels.PARKED)
+                .endMetadata()
+                .build();
+        return update(set, back, "put replicaset/" + name(set) + " back into history");
+    }
+
+    /** Makes another Deployment the owner in one write, for clusters whose garbage collector does not do it. */
+    public static RolloutAction.Write give(ReplicaSet set, Deployment owner) {
+        OwnerReference reference = new OwnerReferenceBuilder()
+                .withApiVersion("apps/v1")
+                .withKind("Deployment")
+                .withName(owner.getMetadata().getName())
+                .withUid(owner.getMetadata().getUid())
+                .withController(true)
+                .build();
+        ReplicaSet given = new ReplicaSetBuilder(set)
+                .editMetadata()
+                .withOwnerReferences(reference)
+                .endMetadata()
+                .build();
+        return update(set, given, "give replicaset/" + name(set) + " to deployment/" + reference.getName());
+    }
+
+    public static RolloutAction.Write scale(ReplicaSet set, int replicas, String because) {
+        ReplicaSet scaled = new ReplicaSetBuilder(set)
+                .editSpec()
+                .withReplicas(replicas)
+                .endSpec()
+                .build();
+        return update(
+                set,
+                scaled,
+                "scale replicaset/" + name(set) + " from " + Workloads.replicas(set) + " to " + replicas + ": "
+                        + because);
+    }
+
+    public static RolloutAction.Write delete(ReplicaSet set, String because) {
+        DeleteOptions exactly = DeleteOptions.of(
+                        Propagation.BACKGROUND, set.getMetadata().getUid())
+                .at(set.getMetadata().getResourceVersion());
+        return new RolloutAction.Delete<>(
+                Kind.REPLICA_SET,
+                set.getMetadata().getNamespace(),
+                name(set),
+                exactly,
+                "delete replicaset/" + name(set) + ": " + because,
+                true);
+    }
+
+    private static RolloutAction.Write update(ReplicaSet seen, ReplicaSet wanted, String why) {
+        return new RolloutAction.Update<>(Kind.REPLICA_SET, seen, wanted, why, true);
+    }
+
+    private static String name(ReplicaSet set) {
+        return set.getMetadata().getName();
+    }
+
+    private static String write(Map<String, String> labels) {
+        try {
+            return Json.writeValueAsString(labels);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("labels cannot be written as JSON: " + labels, e);
+        }
+    }
+
+    private static Map<String, String> read(String json, ReplicaSet set) {
+        try {
+            return Json.readValue(json, new TypeReference<TreeMap<String, String>>() {});
+        } catch (JsonProcessingException e) {
+            // Somebody edited the annotation. The deployment controller gave the ReplicaSet the same labels as its
+            // template.
+            return set.getSpec().getTemplate().getMetadata().getLabels();
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
+import io.jenkins.plugins.greyrelease.kube.DeleteOptions.Propagation;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Stop;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
+import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.snapshot.DrainReservation;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.CountText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Rolls back one cluster: restores stable's capacity, then scales the canary down, then removes everything of the
+ * release.
+ */
+final class RollbackDecision {
+    /** How long the garbage collector may take before we delete the ReplicaSet ourselves. */
+    static final Duration COLLECTION = Duration.ofSeconds(60);
+
+    /** How long stable may lack pods before canary pods that are not ready are removed to make room. */
+    static final Duration MAKES_WAY = Duration.ofSeconds(30);
+
+    private RollbackDecision() {}
+
+    /** The next action towards the old template. */
+    static RolloutAction next(DeploymentView view) {
+        Optional<RolloutAction> begun = begin(view, phase(view));
+        if (begun.isPresent()) {
+            return begun.get();
+        }
+        return exchange(view)
+                .or(() -> leftovers(view))
+                .or(() -> whole(view))
+                .orElseGet(() -> CleanupDecision.next(view));
+    }
+
+    /** Whether this cluster alone rolls back, or the whole release. */
+    static ReleasePhase phase(DeploymentView view) {
+        return view.goal() instanceof RolloutGoal.Back back && back.all() || view.phaseIs(ReleasePhase.BACK_ALL)
+                ? ReleasePhase.BACK_ALL
+                : ReleasePhase.BACK;
+    }
+
+    private static Optional<RolloutAction> begin(DeploymentView view, ReleasePhase phase) {
+        int up = stableUp(view);
+        boolean marked = view.phaseIs(phase);
+        if (marked && up == 0) {
+            return Optional.empty();
+        }
+        DeploymentEdit edit = DeploymentEdit.of(view.stable())
+                .label(ReleaseLabels.PHASE, phase.label())
+                .without(ReleaseLabels.PAUSED);
+        String back = "roll back: ";
+        if (up == 0) {
+            return Optional.of(edit.write(back + "release " + view.terms().release() + " of "
+                    + view.terms().app()));
+        }
+        int now = view.stableSpec() + up;
+        return Optional.of(edit.replicas(now)
+                .write(back + "scale stable " + view.terms().app() + " from " + view.stableSpec() + " to " + now
+                        + " of " + view.desired()));
+    }
+
+    /**
+     * How many pods to add to stable: all that are missing if capacity is short or there is no canary, otherwise as
+     * many as the surge allows.
+     */
+    private static int stableUp(DeploymentView view) {
+        int missing = Math.max(0, view.desired() - view.stableSpec());
+        boolean isShort = view.old().available() + view.fresh().available() < view.floor();
+        return isShort || !view.canaryLives()
+                ? missing
+                : ScaleSteps.up(view.stableSpec(), view.desired(), view.canarySpec(), view.ceiling());
+    }
+
+    /**
+     * Scales the canary down as stable's pods begin to serve, and deletes it when it has no pods; empty when there is
+     * none.
+     */
+    static Optional<RolloutAction> exchange(DeploymentView view) {
+        if (view.canary().isEmpty()) {
+            return Optional.empty();
+        }
+        Deployment canary = view.canary().get();
+        if (!view.canaryLives()) {
+            return Optional.of(new Wait("canary " + view.terms().canaryName() + " to be gone", Duration.ZERO));
+        }
+        if (view.canarySpec() > 0) {
+            return Optional.of(shrink(view, canary, 0));
+        }
+        if (!view.fresh().gone()) {
+            return Optional.of(new Wait(
+                    "the last " + CountText.of(view.fresh().active(), "pod") + " of canary "
+                            + view.terms().canaryName() + " to go",
+                    Duration.ZERO));
+        }
+        DeleteOptions exactly = DeleteOptions.of(
+                        Propagation.BACKGROUND, canary.getMetadata().getUid())
+                .at(canary.getMetadata().getResourceVersion());
+        return Optional.of(new RolloutAction.Delete<>(
+                Kind.DEPLOYMENT,
+                view.terms().namespace(),
+                view.terms().canaryName(),
+                exactly,
+                "delete canary " + view.terms().canaryName() + ": its ReplicaSets are at 0",
+                true));
+    }
+
+    /** Scales the canary down as far as the serving stable pods allow. */
+    static RolloutAction shrink(DeploymentView view, Deployment canary, int target) {
+        int current = view.canarySpec();
+        int down = Math.max(
+                ScaleSteps.down(current, target, view.oldCertain(), view.keeps()), inTheWay(view, current - target));
+        if (down > 0) {
+            return DeploymentEdit.of(canary)
+                    .replicas(current - down)
+                    .writeLive("scale canary " + view.terms().canaryName() + " from " + current + " to "
+                            + (current - down));
+        }
+        if (view.untilDeadline().compareTo(Duration.ZERO) <= 0) {
+            return new Stop(
+                    "stuck",
+                    "stable " + view.terms().app() + " has " + view.old().available() + " of "
+                            + CountText.of(view.desired(), "pod") + " serving, so canary "
+                            + view.terms().canaryName()
+                            + " cannot shrink: "
+                            + CanaryHealth.reason(view.old()).orElse("its pods give no reason")
+                            + ". Make room for them; the release goes on by itself");
+        }
+        Duration untilWay = MAKES_WAY.minus(view.idle());
+        boolean sooner = view.fresh().idle(current) > 0 && !untilWay.isNegative() && !untilWay.isZero();
+        return new Wait(
+                "stable " + view.terms().app() + " to serve: " + view.old().available() + " of " + view.desired()
+                        + DrainReservation.words(view),
+                sooner && untilWay.compareTo(view.untilDeadline()) < 0 ? untilWay : view.untilDeadline());
+    }
+
+    /**
+     * How many canary pods to remove because they are not ready and may hold the quota or the nodes' room that stable
+     * needs. They go if stable lacks pods for a while, otherwise neither side would ever get ready. A pod that runs may
+     * soon be ready, so it stays until the deadline.
+     */
+    private static int inTheWay(DeploymentView view, int atMost) {
+        boolean stuck = view.old().ready() < view.stableSpec() && view.idle().compareTo(MAKES_WAY) >= 0;
+        boolean late = view.untilDeadline().compareTo(Duration.ZERO) <= 0;
+        int starting = late
+                ? 0
+                : (int) view.fresh().pods().stream()
+                        .filter(pod -> !PodState.ready(pod) && PodState.runs(pod))
+                        .count();
+        return stuck ? Math.max(0, Math.min(atMost, view.fresh().idle(view.canarySpec()) - starting)) : 0;
+    }
+
+    /**
+     * Removes what the canary left: puts parked ReplicaSets back, and waits until the garbage collector has deleted the
+     * canary's.
+     */
+    private static Optional<RolloutAction> leftovers(DeploymentView view) {
+        Optional<RolloutAction> parked = replaced(view).or(() -> AdoptionDecision.unpark(view));
+        if (parked.isPresent()) {
+            return parked;
+        }
+        Optional<ReplicaSet> left = view.fresh().sets().stream()
+                .filter(rs -> rs.getMetadata().getDeletionTimestamp() == null)
+                .filter(rs -> !Workloads.owns(view.stable(), rs))
+                .findFirst();
+        return left.map(set -> view.idle().compareTo(COLLECTION) < 0
+                ? new Wait(Workloads.named(set) + " to be collected", COLLECTION.minus(view.idle()))
+                : ReplicaSetWrites.delete(set, "its Deployment is gone and nobody collected it"));
+    }
+
+    /**
+     * Deletes a parked ReplicaSet for which stable has made another one of the same template meanwhile. The deployment
+     * controller prefers the older of two, and would start all pods again in it.
+     */
+    private static Optional<RolloutAction> replaced(DeploymentView view) {
+        List<ReplicaSet> running = view.old().sets().stream()
+                .filter(set -> !Workloads.isParked(set) && Workloads.replicas(set) > 0)
+                .toList();
+        return view.old().sets().stream()
+                .filter(set -> Workloads.isParked(set) && Workloads.replicas(set) == 0)
+                .filter(set -> set.getMetadata().getDeletionTimestamp() == null)
+                .filter(set -> HandOverDecision.hasTwin(running, set))
+                .findFirst()
+                .map(set -> ReplicaSetWrites.delete(set, "stable has made another one of the same template"));
+    }
+
+    private static Optional<RolloutAction> whole(DeploymentView view) {
+        boolean serves = view.old().available() >= Math.min(view.floor(), view.stableSpec());
+        if (serves || view.untilDeadline().compareTo(Duration.ZERO) <= 0) {
+            // After the deadline the release ends anyway: stable asks for all its pods, and this release can do nothing
+            // more to make them serve.
+            return Optional.empty();
+        }
+        return Optional.of(new Wait(
+                "stable " + view.terms().app() + " to serve: " + view.old().available() + " of " + view.desired(),
+                view.untilDeadline()));
+    }
+}

@@ -1,0 +1,95 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
+import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Wait;
+import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.snapshot.DrainReservation;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The last fallback of the hand-over: the stable Deployment rolls out the new template itself, and the canary is scaled
+ * down as those pods serve. All pods are created a second time, but no ReplicaSet has to change its owner.
+ */
+final class RollingUpdateDecision {
+    private RollingUpdateDecision() {}
+
+    /** The next action. */
+    static RolloutAction next(DeploymentView view) {
+        if (view.goal() instanceof RolloutGoal.Still) {
+            return CapacityDecision.restore(view).orElse(new Wait("the release to be resumed", Duration.ZERO));
+        }
+        return DrainReservation.stale(view)
+                .or(() -> ExternalEditDecision.absorbScale(view))
+                .or(() -> dress(view))
+                .or(() -> grow(view))
+                .or(() -> view.canaryLives() ? RollbackDecision.exchange(view) : shrinkOrphan(view))
+                .or(() -> serves(view))
+                .or(() -> AdoptionDecision.unpark(view))
+                .orElseGet(() -> AdoptionDecision.wake(view));
+    }
+
+    /** Gives stable the new template and resumes it, still without pods. */
+    private static Optional<RolloutAction> dress(DeploymentView view) {
+        if (!view.dressed()) {
+            return Optional.of(DeploymentEdit.of(view.stable())
+                    .template(
+                            view.terms().template(), view.stable().getMetadata().getGeneration())
+                    .paused(false)
+                    .writeLive("let " + view.terms().app() + " roll to the new template by itself"));
+        }
+        return Workloads.paused(view.stable())
+                ? Optional.of(DeploymentEdit.of(view.stable())
+                        .paused(false)
+                        .writeLive("un-pause " + view.terms().app() + " to roll"))
+                : Optional.empty();
+    }
+
+    private static Optional<RolloutAction> grow(DeploymentView view) {
+        int missing = view.desired() - view.stableSpec();
+        boolean isShort = view.old().available() + view.fresh().available() < view.floor();
+        int up = isShort || !view.canaryLives()
+                ? Math.max(0, missing)
+                : ScaleSteps.up(view.stableSpec(), view.desired(), view.canarySpec(), view.ceiling());
+        if (up == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(DeploymentEdit.of(view.stable())
+                .replicas(view.stableSpec() + up)
+                .write("scale " + view.terms().app() + " on the new template from " + view.stableSpec() + " to "
+                        + (view.stableSpec() + up)));
+    }
+
+    /**
+     * The canary is being deleted but the garbage collector does not orphan its ReplicaSet: scales the ReplicaSet down
+     * directly.
+     */
+    private static Optional<RolloutAction> shrinkOrphan(DeploymentView view) {
+        Optional<ReplicaSet> left = view.fresh().sets().stream()
+                .filter(rs -> !Workloads.owns(view.stable(), rs))
+                .filter(rs -> rs.getMetadata().getDeletionTimestamp() == null)
+                .findFirst();
+        return left.map(set -> {
+            int current = Workloads.replicas(set);
+            int down = ScaleSteps.down(current, 0, view.oldCertain(), view.keeps());
+            if (down > 0) {
+                return ReplicaSetWrites.scale(set, current - down, "stable serves instead");
+            }
+            return current == 0 && view.fresh().gone()
+                    ? ReplicaSetWrites.delete(set, "stable has its own of the same template")
+                    : new Wait("stable " + view.terms().app() + " to serve on the new template", Duration.ZERO);
+        });
+    }
+
+    private static Optional<RolloutAction> serves(DeploymentView view) {
+        if (view.old().available() + view.fresh().available() >= view.floor()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Wait(
+                "stable " + view.terms().app() + " to serve on the new template: "
+                        + view.old().available() + " of " + view.desired(),
+                Duration.ZERO));
+    }
+}

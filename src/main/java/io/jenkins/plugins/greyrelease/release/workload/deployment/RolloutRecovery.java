@@ -1,0 +1,209 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.jenkins.plugins.greyrelease.hpa.Autoscalers;
+import io.jenkins.plugins.greyrelease.kube.Cluster;
+import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
+import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;
+import io.jenkins.plugins.greyrelease.plan.Problems;
+import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
+import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress;
+import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
+import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
+import io.jenkins.plugins.greyrelease.release.state.PauseReason;
+import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
+import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.release.template.ImageSources;
+import io.jenkins.plugins.greyrelease.release.template.NewImage;
+import io.jenkins.plugins.greyrelease.release.template.NewTemplate;
+import io.jenkins.plugins.greyrelease.release.template.RequestedTemplate;
+import io.jenkins.plugins.greyrelease.release.template.UnappliedFields;
+import io.jenkins.plugins.greyrelease.release.workload.PreflightResult.Limits;
+import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * Reads how far a release is in one cluster, from the labels and the ReplicaSets there: nothing else is needed to go
+ * on.
+ */
+final class RolloutRecovery {
+    private static final String REVERT = "revert";
+
+    private final FleetMember member;
+    private final Cluster cluster;
+    private final ReleaseSpec spec;
+
+    /** @param spec as it is in this cluster, see {@link ImageSources#in} */
+    public RolloutRecovery(FleetMember member, ReleaseSpec spec) {
+        this.member = member;
+        this.cluster = member.cluster();
+        this.spec = spec;
+    }
+
+    /** A cluster whose stable Deployment carries a release's labels. */
+    public CompletableFuture<RolloutContext> underWay(Deployment stable) {
+        PreflightReader reader = new PreflightReader(cluster, spec.namespace());
+        String canaryName = spec.app() + "-" + Workloads.label(stable, ReleaseLabels.RELEASE);
+        return reader.read(stable)
+                .thenCombine(
+                        reader.find(Kind.DEPLOYMENT, canaryName), (facts, canary) -> templates(facts, canary, stable))
+                .thenCompose(all -> all);
+    }
+
+    /**
+     * A cluster that runs the new version and carries no labels: this release has ended there, or never had to begin.
+     */
+    public CompletableFuture<RolloutContext> ended(Deployment stable, boolean byThisRelease) {
+        return new PreflightReader(cluster, spec.namespace()).read(stable).thenApply(facts -> {
+            Autoscalers autoscalers = PreflightRules.autoscalers(facts);
+            Limits limits = DeploymentLimits.of(spec, stable, autoscalers);
+            Optional<PodTemplateSpec> before = NewTemplate.of(
+                    new ReleaseSpec.Change.Earlier(Optional.empty()), stable, facts.revisions(), new Problems());
+            return new RolloutContext(
+                    member,
+                    stable.getSpec().getSelector(),
+                    Optional.of(stable.getSpec().getTemplate()),
+                    before,
+                    limits,
+                    RolloutProgress.finished(cluster.name(), limits.desired()),
+                    Optional.empty(),
+                    CheckProgress.NONE,
+                    !byThisRelease,
+                    Optional.empty(),
+                    false,
+                    List.of(),
+                    List.of(),
+                    UnappliedFields.of(spec.change(), stable, limits.desired(), autoscalers),
+                    List.of());
+        });
+    }
+
+    private CompletableFuture<RolloutContext> templates(
+            PreflightObjects facts, Optional<Deployment> canary, Deployment stable) {
+        List<PodTemplateSpec> known = new ArrayList<>();
+        canary.ifPresent(c -> known.add(c.getSpec().getTemplate()));
+        known.add(stable.getSpec().getTemplate());
+        facts.replicaSets()
+                .forEach(rs -> known.add(TemplateHash.withoutHash(rs.getSpec().getTemplate())));
+        boolean revert = REVERT.equals(Workloads.label(stable, ReleaseLabels.MODE));
+        Optional<PodTemplateSpec> target = byHash(known, Workloads.label(stable, ReleaseLabels.TARGET));
+        Optional<PodTemplateSpec> origin = byHash(known, Workloads.label(stable, ReleaseLabels.ORIGIN));
+        if (revert || target.isPresent()) {
+            return CompletableFuture.completedFuture(
+                    place(facts, canary, revert ? origin : target, revert ? target : origin));
+        }
+        // Locked, but the canary is not created yet: only the specification gives the new template.
+        return asked(facts).thenApply(asked -> place(facts, canary, asked, origin));
+    }
+
+    private CompletableFuture<Optional<PodTemplateSpec>> asked(PreflightObjects facts) {
+        Deployment stable = facts.stable();
+        String target = Workloads.label(stable, ReleaseLabels.TARGET);
+        return RequestedTemplate.of(cluster, Kind.DEPLOYMENT, spec.change(), stable, facts.revisions(), new Problems())
+                .thenCompose(wanted -> admitted(stable, wanted))
+                .thenCompose(fresh -> byHash(fresh.stream().toList(), target).isPresent()
+                        ? CompletableFuture.completedFuture(fresh)
+                        : admitted(stable, before(stable))
+                                .thenApply(other ->
+                                        byHash(other.stream().toList(), target).or(() -> fresh)));
+    }
+
+    /**
+     * The new template as version {@code da4ad3d} made it, so that its releases can go on: a manifest replaced the
+     * whole template, and a new image went to one container only.
+     */
+    private Optional<PodTemplateSpec> before(Deployment stable) {
+        if (spec.change() instanceof ReleaseSpec.Change.Manifest manifest) {
+            return Optional.of(manifest.template());
+        }
+        return spec.change() instanceof ReleaseSpec.Change.Image image
+                ? NewImage.inOne(stable.getSpec().getTemplate(), image)
+                : Optional.empty();
+    }
+
+    private CompletableFuture<Optional<PodTemplateSpec>> admitted(Deployment stable, Optional<PodTemplateSpec> wanted) {
+        if (wanted.isEmpty()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return cluster.update(
+                        Kind.DEPLOYMENT,
+                        stable,
+                        WorkloadFields.withTemplate(stable, wanted.get()),
+                        WriteOptions.DRY_RUN)
+                .thenApply(answer -> Optional.of(answer.getSpec().getTemplate()));
+    }
+
+    private RolloutContext place(
+            PreflightObjects facts,
+            Optional<Deployment> canary,
+            Optional<PodTemplateSpec> fresh,
+            Optional<PodTemplateSpec> old) {
+        Deployment stable = facts.stable();
+        Autoscalers autoscalers = PreflightRules.autoscalers(facts);
+        Limits limits = DeploymentLimits.of(spec, stable, autoscalers);
+        int desired = Workloads.desired(stable, canary);
+        int batch = canary.map(c -> Workloads.number(c, ReleaseLabels.BATCH, 0)).orElse(0);
+        int reached = Workloads.number(stable, ReleaseLabels.REACHED, 0);
+        boolean revert = REVERT.equals(Workloads.label(stable, ReleaseLabels.MODE));
+        ReleasePhase phase = phase(stable, canary);
+        RolloutProgress progress =
+                RolloutProgress.resumed(cluster.name(), stage(phase, revert, reached), desired, batch);
+        List<ReplicaSet> sets = Stream.concat(Stream.of(stable), canary.stream())
+                .flatMap(owner -> PreflightObjects.owned(owner, facts.replicaSets()).stream())
+                .toList();
+        return new RolloutContext(
+                member,
+                stable.getSpec().getSelector(),
+                fresh,
+                old,
+                limits.underWay(stable, desired),
+                phase == ReleasePhase.BACK_ALL ? progress.toldToReturn() : progress,
+                Optional.of(ReplicaSetPods.count(sets, fresh)),
+                CheckProgress.read(stable, batch),
+                false,
+                PauseReason.read(Workloads.label(stable, ReleaseLabels.PAUSED)),
+                Workloads.rollsBackEverywhere(stable),
+                List.of(),
+                List.of(),
+                UnappliedFields.of(spec.change(), stable, desired, autoscalers),
+                List.of());
+    }
+
+    private static ReleasePhase phase(Deployment stable) {
+        return ReleasePhase.of(Workloads.label(stable, ReleaseLabels.PHASE));
+    }
+
+    /** The canary is the first to say that all batches have passed: in the write that pauses it for the hand-over. */
+    private static ReleasePhase phase(Deployment stable, Optional<Deployment> canary) {
+        ReleasePhase phase = phase(stable);
+        return phase == ReleasePhase.FORWARD
+                        && canary.filter(Deployments::handingOver).isPresent()
+                ? ReleasePhase.PROMOTE
+                : phase;
+    }
+
+    private static Stage stage(ReleasePhase phase, boolean revert, int reached) {
+        if (revert) {
+            return phase == ReleasePhase.PROMOTE || reached > 0 ? Stage.REGROWN : Stage.CLAIMED;
+        }
+        return switch (phase) {
+            case FORWARD -> Stage.FORWARD;
+            case PROMOTE -> Stage.PROMOTING;
+            case BACK, BACK_ALL -> Stage.BACK;
+        };
+    }
+
+    private static Optional<PodTemplateSpec> byHash(List<PodTemplateSpec> known, String hash) {
+        return known.stream().filter(t -> TemplateHash.is(hash, t)).findFirst();
+    }
+}

@@ -1,0 +1,96 @@
+package io.jenkins.plugins.greyrelease.release.workload.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.release.Fixtures;
+import io.jenkins.plugins.greyrelease.release.Run;
+import io.jenkins.plugins.greyrelease.release.TermsLike;
+import io.jenkins.plugins.greyrelease.release.World;
+import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class CanaryDeploymentTest {
+
+    private static Deployment canary(World world) {
+        RolloutTerms terms = Run.terms("cart:v2", 1, 0);
+        return CanaryDeployment.build(DeploymentView.of(world.seen(terms), new RolloutGoal.Grow(1, 1), terms));
+    }
+
+    @Test
+    void hasNoPodsTheSameSelectorAndThePodLabelsOfStable() {
+        World world = World.of(3, "cart:v1");
+        world.edit("cart", d -> d.editSpec()
+                .withRevisionHistoryLimit(3)
+                .withNewStrategy()
+                .withType("RollingUpdate")
+                .endStrategy()
+                .endSpec());
+        Deployment canary = canary(world);
+        assertThat(canary.getMetadata().getName()).isEqualTo("cart-x7f2");
+        assertThat(canary.getMetadata().getNamespace()).isEqualTo(World.NS);
+        assertThat(canary.getSpec().getReplicas()).isZero();
+        assertThat(canary.getSpec().getSelector())
+                .isEqualTo(world.stable().getSpec().getSelector());
+        assertThat(canary.getSpec().getTemplate()).isEqualTo(Fixtures.template("cart:v2"));
+        assertThat(canary.getSpec().getStrategy())
+                .isEqualTo(world.stable().getSpec().getStrategy());
+        assertThat(canary.getSpec().getRevisionHistoryLimit()).isEqualTo(3);
+        assertThat(canary.getMetadata().getAnnotations()).containsEntry(CanaryDeployment.SYNC_OPTIONS, "Prune=false");
+    }
+
+    @Test
+    void waitsAsLongAsWasAgreedUntilAPodCounts() {
+        World world = World.of(3, "cart:v1");
+        RolloutTerms t = Run.terms("cart:v2", 1, 0);
+        RolloutTerms terms = new TermsLike(t).minReady(Duration.ofSeconds(45)).build();
+        Deployment canary =
+                CanaryDeployment.build(DeploymentView.of(world.seen(terms), new RolloutGoal.Grow(1, 1), terms));
+        assertThat(canary.getSpec().getMinReadySeconds()).isEqualTo(45);
+    }
+
+    @Test
+    void leavesBehindWhatMakesOtherControllersTakeItForTheirs() {
+        World world = World.of(3, "cart:v1");
+        world.edit("cart", d -> d.editMetadata()
+                .addToLabels(Map.of(
+                        "team", "shop",
+                        "app.kubernetes.io/instance", "cart-prod",
+                        "app.kubernetes.io/managed-by", "Helm",
+                        "kustomize.toolkit.fluxcd.io/name", "apps",
+                        "helm.sh/chart", "cart-1.2"))
+                .addToAnnotations(Map.of(
+                        "contact", "shop@example",
+                        "kubectl.kubernetes.io/last-applied-configuration", "{}",
+                        "deployment.kubernetes.io/revision", "7",
+                        "argocd.argoproj.io/tracking-id", "cart",
+                        "meta.helm.sh/release-name", "cart"))
+                .addToFinalizers("example.com/keep")
+                .addNewOwnerReference()
+                .withUid("u")
+                .endOwnerReference()
+                .endMetadata());
+        Deployment canary = canary(world);
+        assertThat(canary.getMetadata().getLabels().keySet())
+                .filteredOn(key -> !key.startsWith("grey-release/"))
+                .containsExactlyInAnyOrder("app", "team");
+        assertThat(canary.getMetadata().getAnnotations())
+                .containsOnlyKeys("contact", "argocd.argoproj.io/sync-options");
+        assertThat(canary.getMetadata().getOwnerReferences()).isEmpty();
+        assertThat(canary.getMetadata().getFinalizers()).isEmpty();
+    }
+
+    @Test
+    void keepsTheInstanceLabelWhereTheSelectorNeedsIt() {
+        String key = "app.kubernetes.io/instance";
+        assertThat(CanaryDeployment.allowed(Map.of(key, "cart-prod"), Selector.of(Map.of(key, "cart-prod"))))
+                .containsEntry(key, "cart-prod");
+        assertThat(CanaryDeployment.allowed(Map.of(key, "cart-prod"), Selector.of(Map.of("app", "cart"))))
+                .isEmpty();
+        assertThat(CanaryDeployment.allowed(null, Selector.of(Map.of()))).isEmpty();
+    }
+}
