@@ -28,7 +28,9 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A kind of Kubernetes object: its model class and where the API serves it.
@@ -154,6 +156,10 @@ public record Kind<T extends HasMetadata>(
     /** Istio's subsets; served only where Istio is installed. */
     public static final Kind<GenericKubernetesResource> DESTINATION_RULE = new Kind<>(
             GenericKubernetesResource.class, "networking.istio.io", "v1", "DestinationRule", "destinationrules", true);
+    /** All versions of {@link #DESTINATION_RULE}, newest first. Part of the public API. */
+    public static final List<Kind<GenericKubernetesResource>> DESTINATION_RULES = Stream.of("v1", "v1beta1", "v1alpha3")
+            .map(version -> new Kind<>(GenericKubernetesResource.class, "networking.istio.io", version, "DestinationRule", "destinationrules", true))
+            .toList();
 
     /** The groups that are compiled into every API server. */
     private static final Set<String> BUILT_IN = Set.of(
