@@ -19,8 +19,6 @@ import org.kohsuke.stapler.verb.POST;
 
 /** A source of metrics as typed on the system page, valid or not; texts that are not set are null. */
 public final class MetricsEntry implements Describable<MetricsEntry> {
-    private static final String LIST = "metrics";
-
     private final String name;
     private final String type;
     private final String url;
@@ -91,7 +89,12 @@ public final class MetricsEntry implements Describable<MetricsEntry> {
 
     /** Its form: what it offers and checks. */
     @Extension
-    public static class DescriptorImpl extends Descriptor<MetricsEntry> {
+    public static class DescriptorImpl extends ServerDescriptor.Named<MetricsEntry> {
+        @Override
+        String list() {
+            return "metrics";
+        }
+
         @Override
         public String getDisplayName() {
             return Language.current().say("Source of metrics");
@@ -101,42 +104,6 @@ public final class MetricsEntry implements Describable<MetricsEntry> {
         @POST
         public ListBoxModel doFillTypeItems(@QueryParameter String type) {
             return ConfigForms.names(new InstalledExtensions().all(MetricSource.class), type);
-        }
-
-        /** Tokens, and users with their passwords. */
-        @POST
-        public ListBoxModel doFillCredentialsIdItems(@QueryParameter String credentialsId) {
-            return ConfigForms.credentials(
-                    credentialsId,
-                    ConfigForms.kinds(StringCredentials.class, StandardUsernamePasswordCredentials.class));
-        }
-
-        /** Whether there are such credentials. */
-        @POST
-        public FormValidation doCheckCredentialsId(@QueryParameter String value) {
-            return ConfigForms.checkCredentials(value, List::of);
-        }
-
-        /** Checks the name; whether it is unique is checked when everything is saved. */
-        @POST
-        public FormValidation doCheckName(@QueryParameter String name, @QueryParameter String url) {
-            return ConfigForms.checkBegun(
-                    () -> FieldChecks.entry(LIST, new MetricsEntry(name, null, null).values(), "name"), name, url);
-        }
-
-        /** Whether it is an address. */
-        @POST
-        public FormValidation doCheckUrl(@QueryParameter String name, @QueryParameter String url) {
-            return ConfigForms.checkBegun(
-                    () -> FieldChecks.entry(LIST, new MetricsEntry(null, null, url).values(), "url"), name, url);
-        }
-
-        /** Whether it is a certificate. */
-        @POST
-        public FormValidation doCheckCaCertificate(@QueryParameter String value) {
-            MetricsEntry entry = new MetricsEntry(null, null, null);
-            entry.setCaCertificate(value);
-            return ConfigForms.check(() -> FieldChecks.entry(LIST, entry.values(), "caCertificate"));
         }
     }
 }

@@ -145,7 +145,12 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
 
     /** Its form: what it offers and checks. */
     @Extension
-    public static class DescriptorImpl extends Descriptor<NotifyEntry> {
+    public static class DescriptorImpl extends ServerDescriptor.Named<NotifyEntry> {
+        @Override
+        String list() {
+            return LIST;
+        }
+
         @Override
         public String getDisplayName() {
             return Language.current().say("Notification");
@@ -181,34 +186,6 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
                     url);
         }
 
-        /** Tokens, and users with their passwords. */
-        @POST
-        public ListBoxModel doFillCredentialsIdItems(@QueryParameter String credentialsId) {
-            return ConfigForms.credentials(
-                    credentialsId,
-                    ConfigForms.kinds(StringCredentials.class, StandardUsernamePasswordCredentials.class));
-        }
-
-        /** Whether there are such credentials. */
-        @POST
-        public FormValidation doCheckCredentialsId(@QueryParameter String value) {
-            return ConfigForms.checkCredentials(value, List::of);
-        }
-
-        /** Checks the name; whether it is unique is checked when everything is saved. */
-        @POST
-        public FormValidation doCheckName(@QueryParameter String name, @QueryParameter String url) {
-            return ConfigForms.checkBegun(
-                    () -> FieldChecks.entry(LIST, new NotifyEntry(name, null).values(), "name"), name, url);
-        }
-
-        /** Whether it is an address. */
-        @POST
-        public FormValidation doCheckUrl(@QueryParameter String name, @QueryParameter String url) {
-            return ConfigForms.checkBegun(
-                    () -> FieldChecks.entry(LIST, new NotifyEntry(null, url).values(), "url"), name, url);
-        }
-
         /** Whether there are such events. */
         @POST
         public FormValidation doCheckEvents(@QueryParameter String value) {
@@ -226,14 +203,6 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
             entry.setSecretId(secretId);
             entry.setAccounts(value);
             return ConfigForms.check(() -> FieldChecks.entry(LIST, entry.values(), "accounts"));
-        }
-
-        /** Whether it is a certificate. */
-        @POST
-        public FormValidation doCheckCaCertificate(@QueryParameter String value) {
-            NotifyEntry entry = new NotifyEntry(null, null);
-            entry.setCaCertificate(value);
-            return ConfigForms.check(() -> FieldChecks.entry(LIST, entry.values(), "caCertificate"));
         }
 
         /** Sends a test notification. Waits for the answer for a limited time. */

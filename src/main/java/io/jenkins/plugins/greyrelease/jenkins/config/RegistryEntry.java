@@ -107,31 +107,15 @@ public final class RegistryEntry implements Describable<RegistryEntry> {
 
     /** Its form: what it offers and checks. */
     @Extension
-    public static class DescriptorImpl extends Descriptor<RegistryEntry> {
+    public static class DescriptorImpl extends ServerDescriptor.Named<RegistryEntry> {
+        @Override
+        String list() {
+            return "registries";
+        }
+
         @Override
         public String getDisplayName() {
             return Language.current().say("Registry");
-        }
-
-        /** Users with their passwords, such as robot accounts, and tokens. */
-        @POST
-        public ListBoxModel doFillCredentialsIdItems(@QueryParameter String credentialsId) {
-            return ConfigForms.credentials(
-                    credentialsId,
-                    ConfigForms.kinds(StandardUsernamePasswordCredentials.class, StringCredentials.class));
-        }
-
-        /** Checks the name; whether it is unique is checked when everything is saved. */
-        @POST
-        public FormValidation doCheckName(@QueryParameter String name, @QueryParameter String url) {
-            return ConfigForms.checkBegun(
-                    () -> FieldChecks.entry("registries", new RegistryEntry(name, null).values(), "name"), name, url);
-        }
-
-        /** Whether there are such credentials. */
-        @POST
-        public FormValidation doCheckCredentialsId(@QueryParameter String value) {
-            return ConfigForms.checkCredentials(value, List::of);
         }
 
         /** Tests whether the registry answers and accepts the credentials. Waits only for a limited time. */
@@ -142,21 +126,6 @@ public final class RegistryEntry implements Describable<RegistryEntry> {
             entry.setCaCertificate(request.getParameter("caCertificate"));
             entry.setCredentialsId(request.getParameter("credentialsId"));
             return ConfigForms.tried(entry);
-        }
-
-        /** Whether it is a certificate. */
-        @POST
-        public FormValidation doCheckCaCertificate(@QueryParameter String value) {
-            RegistryEntry entry = new RegistryEntry(null, null);
-            entry.setCaCertificate(value);
-            return ConfigForms.check(() -> FieldChecks.entry("registries", entry.values(), "caCertificate"));
-        }
-
-        /** Whether it is an address. */
-        @POST
-        public FormValidation doCheckUrl(@QueryParameter String name, @QueryParameter String url) {
-            return ConfigForms.checkBegun(
-                    () -> FieldChecks.entry("registries", new RegistryEntry(null, url).values(), "url"), name, url);
         }
     }
 }

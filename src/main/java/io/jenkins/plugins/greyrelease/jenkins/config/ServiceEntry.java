@@ -7,6 +7,7 @@ import hudson.model.Descriptor;
 import hudson.util.FormValidation;
 import hudson.util.ListBoxModel;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,24 +110,15 @@ public final class ServiceEntry implements Describable<ServiceEntry> {
 
     /** Its form: what it offers and checks. */
     @Extension
-    public static class DescriptorImpl extends Descriptor<ServiceEntry> {
+    public static class DescriptorImpl extends ServerDescriptor<ServiceEntry> {
+        @Override
+        List<String> problems(String key, @CheckForNull String value) {
+            return FieldChecks.service(Collections.singletonMap(key, value), key);
+        }
+
         @Override
         public String getDisplayName() {
             return Language.current().say("Server");
-        }
-
-        /** Tokens, and users with their passwords. */
-        @POST
-        public ListBoxModel doFillCredentialsIdItems(@QueryParameter String credentialsId) {
-            return ConfigForms.credentials(
-                    credentialsId,
-                    ConfigForms.kinds(StringCredentials.class, StandardUsernamePasswordCredentials.class));
-        }
-
-        /** Whether there are such credentials. */
-        @POST
-        public FormValidation doCheckCredentialsId(@QueryParameter String value) {
-            return ConfigForms.checkCredentials(value, List::of);
         }
 
         /** Secret texts. */
@@ -141,27 +133,17 @@ public final class ServiceEntry implements Describable<ServiceEntry> {
             return ConfigForms.checkCredentials(value, List::of);
         }
 
-        /** Whether it is a certificate. */
-        @POST
-        public FormValidation doCheckCaCertificate(@QueryParameter String value) {
-            ServiceEntry entry = new ServiceEntry(null);
-            entry.setCaCertificate(value);
-            return ConfigForms.check(() -> FieldChecks.service(entry.values(), "caCertificate"));
-        }
-
         /** Whether these are pairs. */
         @POST
         public FormValidation doCheckAccounts(@QueryParameter String value) {
-            ServiceEntry entry = new ServiceEntry(null);
-            entry.setAccounts(value);
-            return ConfigForms.check(() -> FieldChecks.service(entry.values(), "accounts"));
+            return ConfigForms.check(() -> problems("accounts", FormTexts.orNull(value)));
         }
 
         /** Whether it is an address. */
         @POST
         public FormValidation doCheckUrl(@QueryParameter String url, @QueryParameter String credentialsId) {
             return ConfigForms.checkBegun(
-                    () -> FieldChecks.service(new ServiceEntry(url).values(), "url"), url, credentialsId);
+                    () -> problems("url", FormTexts.address(url)), url, credentialsId);
         }
     }
 }

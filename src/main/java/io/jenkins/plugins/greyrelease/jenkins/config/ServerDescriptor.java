@@ -1,0 +1,64 @@
+package io.jenkins.plugins.greyrelease.jenkins.config;
+
+import com.cloudbees.plugins.credentials.common.StandardUsernamePasswordCredentials;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
+import hudson.model.Describable;
+import hudson.model.Descriptor;
+import hudson.util.FormValidation;
+import hudson.util.ListBoxModel;
+import java.util.Collections;
+import java.util.List;
+import org.jenkinsci.plugins.plaincredentials.StringCredentials;
+import org.kohsuke.stapler.QueryParameter;
+import org.kohsuke.stapler.verb.POST;
+
+/**
+ * The form of an entry that has a URL, credentials and a CA certificate. The fields stay in the entry classes, because
+ * their declarations are part of the stored format.
+ */
+public abstract class ServerDescriptor<T extends Describable<T>> extends Descriptor<T> {
+    /** Returns the problems of one value, by the rules that apply when the page is saved. */
+    abstract List<String> problems(String key, @CheckForNull String value);
+
+    /** Offers tokens, and users with their passwords. */
+    @POST
+    public ListBoxModel doFillCredentialsIdItems(@QueryParameter String credentialsId) {
+        return ConfigForms.credentials(
+                credentialsId, ConfigForms.kinds(StringCredentials.class, StandardUsernamePasswordCredentials.class));
+    }
+
+    /** Checks that the credentials exist. */
+    @POST
+    public FormValidation doCheckCredentialsId(@QueryParameter String value) {
+        return ConfigForms.checkCredentials(value, List::of);
+    }
+
+    /** Checks that the value is a certificate. */
+    @POST
+    public FormValidation doCheckCaCertificate(@QueryParameter String value) {
+        return ConfigForms.check(() -> problems("caCertificate", FormTexts.orNull(value)));
+    }
+
+    /** The form of a server that is a named element of a list. */
+    public abstract static class Named<T extends Describable<T>> extends ServerDescriptor<T> {
+        /** Returns the key of the list in a fleet. */
+        abstract String list();
+
+        @Override
+        List<String> problems(String key, @CheckForNull String value) {
+            return FieldChecks.entry(list(), Collections.singletonMap(key, value), key);
+        }
+
+        /** Checks the name; whether it is unique is checked when everything is saved. */
+        @POST
+        public FormValidation doCheckName(@QueryParameter String name, @QueryParameter String url) {
+            return ConfigForms.checkBegun(() -> problems("name", FormTexts.orNull(name)), name, url);
+        }
+
+        /** Checks that the value is a URL. */
+        @POST
+        public FormValidation doCheckUrl(@QueryParameter String name, @QueryParameter String url) {
+            return ConfigForms.checkBegun(() -> problems("url", FormTexts.address(url)), name, url);
+        }
+    }
+}
