@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.gitlab;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.notify.Notice;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,12 @@ import java.util.function.UnaryOperator;
  * @param known what GitLab knows as the commit's status; null: nothing
  * @param clusters in the order of their turns
  */
-record AppReport(String app, String image, DeployState state, DeployState known, List<ClusterReport> clusters) {
+record AppReport(
+        String app,
+        String image,
+        DeployState state,
+        @CheckForNull DeployState known,
+        List<ClusterReport> clusters) {
     AppReport {
         clusters = List.copyOf(clusters);
     }

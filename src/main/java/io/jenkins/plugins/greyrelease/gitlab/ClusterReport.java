@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.gitlab;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
+
 /**
  * A cluster that a commit is released in. Immutable.
  *
@@ -7,7 +9,12 @@ package io.jenkins.plugins.greyrelease.gitlab;
  * @param known what GitLab knows of it; null: nothing
  * @param deployment GitLab's id of it; 0: there is none
  */
-record ClusterReport(String cluster, DeployState state, String text, DeployState known, long deployment) {
+record ClusterReport(
+        String cluster,
+        DeployState state,
+        String text,
+        @CheckForNull DeployState known,
+        long deployment) {
 
     static ClusterReport begin(String cluster) {
         return new ClusterReport(cluster, DeployState.RUNNING, "", null, 0);

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.hpa;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HPAScalingPolicy;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HPAScalingRules;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HPAScalingRulesBuilder;
@@ -23,7 +24,8 @@ public final class BehaviorDefaults {
      *
      * @param behavior null gives null
      */
-    public static HorizontalPodAutoscalerBehavior fill(HorizontalPodAutoscalerBehavior behavior) {
+    public static @CheckForNull HorizontalPodAutoscalerBehavior fill(
+            @CheckForNull HorizontalPodAutoscalerBehavior behavior) {
         if (behavior == null) {
             return null;
         }

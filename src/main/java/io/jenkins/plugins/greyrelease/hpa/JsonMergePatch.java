@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.Map;
@@ -18,12 +19,12 @@ final class JsonMergePatch {
     }
 
     /** The object as a tree; null stays null. */
-    static JsonNode tree(Object value) {
+    static @CheckForNull JsonNode tree(Object value) {
         return value == null ? null : Json.valueToTree(value);
     }
 
     /** The tree as an object; null for a tree that is missing. Fails if the tree does not fit the type. */
-    static <T> T value(JsonNode tree, Class<T> type) throws JsonProcessingException {
+    static <T> @CheckForNull T value(JsonNode tree, Class<T> type) throws JsonProcessingException {
         return tree.isMissingNode() ? null : Json.treeToValue(tree, type);
     }
 

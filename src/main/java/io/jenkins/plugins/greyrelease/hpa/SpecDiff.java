@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.hpa;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ public final class SpecDiff {
      *
      * @param before null for none
      */
-    public static List<String> lines(HorizontalPodAutoscaler before, HorizontalPodAutoscaler after) {
+    public static List<String> lines(@CheckForNull HorizontalPodAutoscaler before, HorizontalPodAutoscaler after) {
         Map<String, String> was = before == null ? Map.of() : flat(before);
         Map<String, String> is = flat(after);
         TreeSet<String> names = new TreeSet<>(was.keySet());

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.http;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import java.io.Serializable;
 import java.time.Duration;
@@ -76,8 +77,12 @@ public final class HttpFailure extends RuntimeException {
      * @param retryAfter when the server wants to be asked again; null: it did not say
      * @param challenges the values of {@code WWW-Authenticate}
      */
-    record Answer(Reason reason, int status, String words, Duration retryAfter, List<String> challenges)
-            implements Serializable {}
+    record Answer(
+            Reason reason,
+            int status,
+            String words,
+            @CheckForNull Duration retryAfter,
+            List<String> challenges) implements Serializable {}
 
     /** What came back. */
     public Reason reason() {

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.image;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -99,7 +100,7 @@ public final class Limiter {
         }
     }
 
-    private synchronized Runnable next() {
+    private synchronized @CheckForNull Runnable next() {
         if (free == 0 || waiting.isEmpty()) {
             return null;
         }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.kube;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
@@ -48,7 +49,8 @@ public interface Cluster {
      *
      * @param namespace null for all namespaces
      */
-    <T extends HasMetadata> CompletableFuture<Listing<T>> list(Kind<T> kind, String namespace, LabelSelector selector);
+    <T extends HasMetadata> CompletableFuture<Listing<T>> list(
+            Kind<T> kind, @CheckForNull String namespace, LabelSelector selector);
 
     /**
      * Follows changes after {@code resourceVersion} until closed or broken.
@@ -57,7 +59,11 @@ public interface Cluster {
      * @param resourceVersion of a {@link Listing} or of the last event
      */
     <T extends HasMetadata> Watch watch(
-            Kind<T> kind, String namespace, LabelSelector selector, String resourceVersion, WatchListener<T> listener);
+            Kind<T> kind,
+            @CheckForNull String namespace,
+            LabelSelector selector,
+            String resourceVersion,
+            WatchListener<T> listener);
 
     /** Creates the object; fails with ALREADY_EXISTS if the name is taken. */
     <T extends HasMetadata> CompletableFuture<T> create(Kind<T> kind, T object, WriteOptions options);

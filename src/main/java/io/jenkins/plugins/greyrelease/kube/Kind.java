@@ -158,7 +158,13 @@ public record Kind<T extends HasMetadata>(
             GenericKubernetesResource.class, "networking.istio.io", "v1", "DestinationRule", "destinationrules", true);
     /** All versions of {@link #DESTINATION_RULE}, newest first. Part of the public API. */
     public static final List<Kind<GenericKubernetesResource>> DESTINATION_RULES = Stream.of("v1", "v1beta1", "v1alpha3")
-            .map(version -> new Kind<>(GenericKubernetesResource.class, "networking.istio.io", version, "DestinationRule", "destinationrules", true))
+            .map(version -> new Kind<>(
+                    GenericKubernetesResource.class,
+                    "networking.istio.io",
+                    version,
+                    "DestinationRule",
+                    "destinationrules",
+                    true))
             .toList();
 
     /** The groups that are compiled into every API server. */

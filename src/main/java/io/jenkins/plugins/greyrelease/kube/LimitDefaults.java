@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.kube;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.LimitRange;
@@ -34,7 +35,7 @@ public final class LimitDefaults {
         return filled;
     }
 
-    private static List<Container> fill(List<Container> containers, LimitRangeItem item) {
+    private static @CheckForNull List<Container> fill(List<Container> containers, LimitRangeItem item) {
         return containers == null
                 ? null
                 : containers.stream().map(each -> fill(each, item)).toList();

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.manifest;
 
 import com.fasterxml.jackson.databind.JsonMappingException;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -199,7 +200,8 @@ final class ManifestReader {
      *
      * @param old whether it is an autoscaler of the first version, which becomes one of the second
      */
-    private HasMetadata converted(Place place, Mapping node, boolean old, Class<? extends HasMetadata> type) {
+    private @CheckForNull HasMetadata converted(
+            Place place, Mapping node, boolean old, Class<? extends HasMetadata> type) {
         int before = problems.size();
         Strictness strictness = new Strictness(type, (at, problem) -> problems.add(place.at(at) + ": " + problem));
         Class<?> written = old ? io.fabric8.kubernetes.api.model.autoscaling.v1.HorizontalPodAutoscaler.class : type;

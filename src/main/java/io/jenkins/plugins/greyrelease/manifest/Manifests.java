@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.manifest;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.runtime.TextDecoder;
@@ -82,7 +83,7 @@ public record Manifests(List<HasMetadata> objects, List<GenericKubernetesResourc
     }
 
     /** The text, or null after a problem. */
-    private static String text(Path file, List<String> problems) {
+    private static @CheckForNull String text(Path file, List<String> problems) {
         try {
             if (!Files.exists(file)) {
                 problems.add(file + ": no such file or directory");

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.manifest;
 
 import com.fasterxml.jackson.databind.JavaType;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.NodeStatus;
@@ -68,7 +69,7 @@ final class MergeKeys {
     }
 
     /** The type of what the field holds, of its elements if it is a list or a map; null where it is not known. */
-    static JavaType inside(JavaType owner, String field) {
+    static @CheckForNull JavaType inside(JavaType owner, String field) {
         if (owner == null) {
             return null;
         }

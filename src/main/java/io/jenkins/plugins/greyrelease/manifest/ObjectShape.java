@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.manifest;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -68,7 +69,7 @@ public final class ObjectShape {
     }
 
     /** The field's value, null if the class does not have it. Parts of custom resources are maps. */
-    public static Object get(Object object, String name) {
+    public static @CheckForNull Object get(Object object, String name) {
         if (object instanceof Map<?, ?> map) {
             return map.get(name);
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -241,7 +242,7 @@ public final class StrategicMerge {
     }
 
     /** A patch without a target is the value itself, without nulls and directives; null if nothing is left of it. */
-    private static JsonNode clean(JsonNode patch) {
+    private static @CheckForNull JsonNode clean(JsonNode patch) {
         if (patch instanceof ObjectNode object) {
             if (object.has(PATCH)) {
                 return null;

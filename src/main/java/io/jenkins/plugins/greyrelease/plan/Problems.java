@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.plan;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +16,7 @@ public final class Problems {
      * @param value what was given; null: the default is wrong together with others
      * @param allowed what would be right
      */
-    public void bad(String parameter, Object value, String allowed) {
+    public void bad(String parameter, @CheckForNull Object value, String allowed) {
         String given = value == null ? "" : (value instanceof String ? "'" + value + "'" : value) + ": ";
         found.add(parameter + ": " + given + allowed);
     }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.yaml;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.yaml.YamlNode.Entry;
 import io.jenkins.plugins.greyrelease.yaml.YamlNode.Mapping;
 import io.jenkins.plugins.greyrelease.yaml.YamlNode.Scalar;
@@ -118,7 +119,7 @@ public final class KubernetesValues {
         return key instanceof Double number ? shortest(number.floatValue()) : key.toString();
     }
 
-    private static Object plain(String text) {
+    private static @CheckForNull Object plain(String text) {
         if (text.isEmpty() || text.equals("~") || text.equals("null") || text.equals("Null") || text.equals("NULL")) {
             return null;
         }

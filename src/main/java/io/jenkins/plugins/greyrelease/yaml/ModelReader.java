@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.MicroTime;
@@ -62,7 +63,7 @@ public final class ModelReader {
         return read(node, MAPPER.constructType(type), "");
     }
 
-    private Object read(YamlNode node, JavaType type, String path) {
+    private @CheckForNull Object read(YamlNode node, JavaType type, String path) {
         if (node instanceof Scalar scalar) {
             return scalar(scalar, type, path);
         }
@@ -153,11 +154,11 @@ public final class ModelReader {
     }
 
     /** What null is in a list or map: the type's empty value, since nothing else says that it is not there. */
-    private static Object nothing(JavaType type) {
+    private static @CheckForNull Object nothing(JavaType type) {
         return type.hasRawClass(String.class) ? "" : null;
     }
 
-    private Object scalar(Scalar scalar, JavaType type, String path) {
+    private @CheckForNull Object scalar(Scalar scalar, JavaType type, String path) {
         Object value;
         try {
             value = KubernetesValues.of(scalar);

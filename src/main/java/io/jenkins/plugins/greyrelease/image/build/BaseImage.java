@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
@@ -24,7 +25,8 @@ import java.util.stream.Collectors;
  * @param registry where it is; null for {@code scratch}
  * @param parts by platform, in the order they were wanted
  */
-public record BaseImage(Optional<ImageRef> name, Registry registry, Map<Platform, Part> parts) {
+public record BaseImage(
+        Optional<ImageRef> name, @CheckForNull Registry registry, Map<Platform, Part> parts) {
     /** The documents for one platform. */
     public record Part(JsonNode manifest, JsonNode config, List<Descriptor> layers) {}
 

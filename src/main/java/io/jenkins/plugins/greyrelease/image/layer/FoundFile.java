@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.image.layer;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.image.tree.FileNode.Kind;
 import io.jenkins.plugins.greyrelease.image.tree.FileTree;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.Set;
  * @param runnable whether its owner may run it
  * @param outward whether it is a link that leads out of what it was found in, or to nothing there
  */
-record FoundFile(String path, Kind kind, Path file, String link, boolean runnable, boolean outward) {
+record FoundFile(String path, Kind kind, @CheckForNull Path file, String link, boolean runnable, boolean outward) {
     static FoundFile folder(String path) {
         return new FoundFile(path, Kind.FOLDER, null, "", false, false);
     }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.image.layer;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.image.tree.FileNode;
 import io.jenkins.plugins.greyrelease.image.tree.FileNode.Kind;
 import io.jenkins.plugins.greyrelease.image.tree.FileTree;
@@ -37,7 +38,7 @@ final class LayerPlan {
      * @param path in the image, without a slash at its beginning
      * @param file where its content lies; null for folders and links
      */
-    record Item(String path, FileNode node, Path file) {}
+    record Item(String path, FileNode node, @CheckForNull Path file) {}
 
     /** @param problems hears what cannot go where it should */
     LayerPlan(BaseFiles ground, List<String> problems) {

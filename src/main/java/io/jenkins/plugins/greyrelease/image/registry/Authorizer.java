@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
 import io.jenkins.plugins.greyrelease.http.HttpCaller;
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
@@ -226,7 +227,7 @@ final class Authorizer {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    private static URI address(String text) {
+    private static @CheckForNull URI address(String text) {
         try {
             URI uri = URI.create(text);
             boolean web = "https".equals(uri.getScheme()) || "http".equals(uri.getScheme());

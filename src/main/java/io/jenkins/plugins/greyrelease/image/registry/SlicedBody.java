@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.image.registry;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.ByteBuffer;
@@ -74,7 +75,7 @@ final class SlicedBody implements Publisher<ByteBuffer> {
         }
 
         /** Null where there is nothing to be sent now; the end is told once. */
-        private synchronized ByteBuffer next() {
+        private synchronized @CheckForNull ByteBuffer next() {
             if (!ended && !left.hasRemaining()) {
                 ended = true;
                 subscriber.onComplete();

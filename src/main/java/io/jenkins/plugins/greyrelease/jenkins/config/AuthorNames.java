@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import java.util.Locale;
 import java.util.Map;
@@ -29,7 +30,7 @@ public record AuthorNames(Map<String, String> people, Set<String> domains) {
      * @param text null: nothing
      * @param problems gets every wrong entry; those are left out
      */
-    static AuthorNames of(String text, Problems problems) {
+    static AuthorNames of(@CheckForNull String text, Problems problems) {
         Map<String, String> people = new TreeMap<>();
         Set<String> domains = new TreeSet<>();
         for (String word : FormTexts.words(text)) {

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
 import com.cloudbees.plugins.credentials.common.StandardUsernamePasswordCredentials;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.Extension;
 import hudson.model.Describable;
 import hudson.model.Descriptor;
@@ -35,12 +36,12 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
     }
 
     /** Name of the cluster that builds. */
-    public String getCluster() {
+    public @CheckForNull String getCluster() {
         return cluster;
     }
 
     /** The namespace of the builds. */
-    public String getNamespace() {
+    public @CheckForNull String getNamespace() {
         return namespace;
     }
 
@@ -51,7 +52,7 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
     }
 
     /** BuildKit's image. */
-    public String getImage() {
+    public @CheckForNull String getImage() {
         return image;
     }
 
@@ -62,7 +63,7 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
     }
 
     /** Name of the Secret that the image is pulled with. */
-    public String getPullSecret() {
+    public @CheckForNull String getPullSecret() {
         return pullSecret;
     }
 
@@ -73,7 +74,7 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
     }
 
     /** Id of the credentials that builders use for registries. */
-    public String getCredentialsId() {
+    public @CheckForNull String getCredentialsId() {
         return credentialsId;
     }
 
@@ -84,7 +85,7 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
     }
 
     /** The platform of the images. */
-    public String getPlatform() {
+    public @CheckForNull String getPlatform() {
         return platform;
     }
 
@@ -95,7 +96,7 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
     }
 
     /** The CPU of a build. */
-    public String getCpu() {
+    public @CheckForNull String getCpu() {
         return cpu;
     }
 
@@ -106,7 +107,7 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
     }
 
     /** The memory of a build. */
-    public String getMemory() {
+    public @CheckForNull String getMemory() {
         return memory;
     }
 
@@ -117,7 +118,7 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
     }
 
     /** How long a build may take. */
-    public String getTimeout() {
+    public @CheckForNull String getTimeout() {
         return timeout;
     }
 

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.config;
 
 import com.cloudbees.plugins.credentials.common.StandardCertificateCredentials;
 import com.cloudbees.plugins.credentials.common.StandardCredentials;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.Extension;
 import hudson.model.Describable;
 import hudson.model.Descriptor;
@@ -49,12 +50,12 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
     }
 
     /** As releases call it. */
-    public String getName() {
+    public @CheckForNull String getName() {
         return name;
     }
 
     /** The data centre. */
-    public String getIdc() {
+    public @CheckForNull String getIdc() {
         return idc;
     }
 
@@ -65,7 +66,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
     }
 
     /** Labels to select it by: {@code key=value, key=value}. */
-    public String getLabels() {
+    public @CheckForNull String getLabels() {
         return labels;
     }
 
@@ -93,7 +94,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
     }
 
     /** The context of the kubeconfig file; null: it is reached in another way. */
-    public String getContext() {
+    public @CheckForNull String getContext() {
         return context;
     }
 
@@ -104,7 +105,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
     }
 
     /** The address of the API server. */
-    public String getServer() {
+    public @CheckForNull String getServer() {
         return server;
     }
 
@@ -115,7 +116,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
     }
 
     /** What the server's certificate is checked against, in PEM form. */
-    public String getCaCertificate() {
+    public @CheckForNull String getCaCertificate() {
         return caCertificate;
     }
 
@@ -126,7 +127,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
     }
 
     /** Id of a kubeconfig file, a token or a client certificate. */
-    public String getCredentialsId() {
+    public @CheckForNull String getCredentialsId() {
         return credentialsId;
     }
 

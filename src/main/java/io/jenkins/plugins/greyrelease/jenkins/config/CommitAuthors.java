@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.Extension;
 import hudson.ExtensionList;
 import hudson.model.PersistentDescriptor;
@@ -33,7 +34,7 @@ public class CommitAuthors extends GlobalConfiguration implements PersistentDesc
     }
 
     /** The text as typed; null: none. */
-    public String getNames() {
+    public @CheckForNull String getNames() {
         return names;
     }
 

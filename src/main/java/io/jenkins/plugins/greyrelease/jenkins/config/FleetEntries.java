@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetAsWritten;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetReader;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ public final class FleetEntries {
     }
 
     /** The ticket system; null: none. */
-    public ServiceEntry getJira() {
+    public @CheckForNull ServiceEntry getJira() {
         return jira;
     }
 
@@ -82,7 +83,7 @@ public final class FleetEntries {
     }
 
     /** The quality server; null: none. */
-    public ServiceEntry getSonarqube() {
+    public @CheckForNull ServiceEntry getSonarqube() {
         return sonarqube;
     }
 
@@ -93,7 +94,7 @@ public final class FleetEntries {
     }
 
     /** Who is told which commits run where; null: none. */
-    public ServiceEntry getGitlab() {
+    public @CheckForNull ServiceEntry getGitlab() {
         return gitlab;
     }
 
@@ -104,7 +105,7 @@ public final class FleetEntries {
     }
 
     /** Who has the metrics of pods; null: nobody. */
-    public ServiceEntry getPrometheus() {
+    public @CheckForNull ServiceEntry getPrometheus() {
         return prometheus;
     }
 
@@ -115,7 +116,7 @@ public final class FleetEntries {
     }
 
     /** Who knows about machines; null: nobody. */
-    public ServiceEntry getCmdb() {
+    public @CheckForNull ServiceEntry getCmdb() {
         return cmdb;
     }
 
@@ -137,7 +138,7 @@ public final class FleetEntries {
     }
 
     /** Where Dockerfiles are built; null: nowhere. */
-    public BuildsEntry getBuilds() {
+    public @CheckForNull BuildsEntry getBuilds() {
         return builds;
     }
 
@@ -188,7 +189,7 @@ public final class FleetEntries {
     }
 
     /** Null for an entry without values, so that {@code builds: {}} removes the present one. */
-    private static Map<String, Object> said(Map<String, Object> entry) {
+    private static @CheckForNull Map<String, Object> said(Map<String, Object> entry) {
         return entry.values().stream()
                         .allMatch(text -> text == null || text.toString().isBlank())
                 ? null

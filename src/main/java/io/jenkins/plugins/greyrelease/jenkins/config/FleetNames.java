@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.model.Item;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import java.util.List;
@@ -22,7 +23,7 @@ final class FleetNames {
      * @param field one of {@link #FIELDS}; there are no names for any other, or for null
      * @param job that is configured; null: none, then only administrators see names
      */
-    static List<String> of(String field, Item job) {
+    static List<String> of(String field, @CheckForNull Item job) {
         if (field == null) {
             return List.of();
         }

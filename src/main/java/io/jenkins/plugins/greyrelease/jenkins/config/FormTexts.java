@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetReader;
 import java.util.Arrays;
 import java.util.Collection;
@@ -11,12 +12,12 @@ final class FormTexts {
     private FormTexts() {}
 
     /** Without blanks around it; null if nothing is left. */
-    static String orNull(String text) {
+    static @CheckForNull String orNull(@CheckForNull String text) {
         return text == null || text.isBlank() ? null : text.strip();
     }
 
     /** As {@link #orNull}, but hides a password in an address, since wrong entries are stored and shown too. */
-    static String address(String text) {
+    static @CheckForNull String address(@CheckForNull String text) {
         String address = orNull(text);
         return address == null ? null : FleetReader.withoutSecrets(address);
     }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.BulkChange;
 import hudson.Extension;
 import hudson.ExtensionList;
@@ -133,7 +134,7 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
     }
 
     /** The ticket system; null: none. */
-    public ServiceEntry getJira() {
+    public @CheckForNull ServiceEntry getJira() {
         return entries().getJira();
     }
 
@@ -143,7 +144,7 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
     }
 
     /** The quality server; null: none. */
-    public ServiceEntry getSonarqube() {
+    public @CheckForNull ServiceEntry getSonarqube() {
         return entries().getSonarqube();
     }
 
@@ -153,7 +154,7 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
     }
 
     /** Who is told which commits run where; null: none. */
-    public ServiceEntry getGitlab() {
+    public @CheckForNull ServiceEntry getGitlab() {
         return entries().getGitlab();
     }
 
@@ -163,7 +164,7 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
     }
 
     /** Who has the metrics of pods; null: nobody. */
-    public ServiceEntry getPrometheus() {
+    public @CheckForNull ServiceEntry getPrometheus() {
         return entries().getPrometheus();
     }
 
@@ -173,7 +174,7 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
     }
 
     /** Who knows in which racks machines are, and the like; null: nobody. */
-    public ServiceEntry getCmdb() {
+    public @CheckForNull ServiceEntry getCmdb() {
         return entries().getCmdb();
     }
 
@@ -193,7 +194,7 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
     }
 
     /** Where Dockerfiles are built; null: nowhere. */
-    public BuildsEntry getBuilds() {
+    public @CheckForNull BuildsEntry getBuilds() {
         return entries().getBuilds();
     }
 

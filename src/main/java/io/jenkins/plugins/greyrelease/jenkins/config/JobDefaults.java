@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.Extension;
 import hudson.model.Item;
 import hudson.model.Job;
@@ -54,7 +55,7 @@ public final class JobDefaults extends OptionalJobProperty<Job<?, ?>> {
     }
 
     /** Name of the Deployment. */
-    public String getApp() {
+    public @CheckForNull String getApp() {
         return app;
     }
 
@@ -65,7 +66,7 @@ public final class JobDefaults extends OptionalJobProperty<Job<?, ?>> {
     }
 
     /** Where it lives, in every cluster. */
-    public String getNamespace() {
+    public @CheckForNull String getNamespace() {
         return namespace;
     }
 
@@ -76,7 +77,7 @@ public final class JobDefaults extends OptionalJobProperty<Job<?, ?>> {
     }
 
     /** Names or {@code label:value} with commas between them, in order. */
-    public String getClusters() {
+    public @CheckForNull String getClusters() {
         return clusters;
     }
 
@@ -87,7 +88,7 @@ public final class JobDefaults extends OptionalJobProperty<Job<?, ?>> {
     }
 
     /** Sizes with commas between them, in order. */
-    public String getBatches() {
+    public @CheckForNull String getBatches() {
         return batches;
     }
 
@@ -98,7 +99,7 @@ public final class JobDefaults extends OptionalJobProperty<Job<?, ?>> {
     }
 
     /** Users or groups with commas between them. */
-    public String getApprovers() {
+    public @CheckForNull String getApprovers() {
         return approvers;
     }
 

@@ -1,17 +1,13 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
-import com.cloudbees.plugins.credentials.common.StandardUsernamePasswordCredentials;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.Extension;
 import hudson.model.Describable;
-import hudson.model.Descriptor;
-import hudson.util.FormValidation;
 import hudson.util.ListBoxModel;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.metric.MetricSource;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import org.jenkinsci.plugins.plaincredentials.StringCredentials;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 import org.kohsuke.stapler.QueryParameter;
@@ -40,22 +36,22 @@ public final class MetricsEntry implements Describable<MetricsEntry> {
     }
 
     /** By which a step chooses it. */
-    public String getName() {
+    public @CheckForNull String getName() {
         return name;
     }
 
     /** The kind of server. */
-    public String getType() {
+    public @CheckForNull String getType() {
         return type;
     }
 
     /** Its address. */
-    public String getUrl() {
+    public @CheckForNull String getUrl() {
         return url;
     }
 
     /** Id of a token, or of user and password. */
-    public String getCredentialsId() {
+    public @CheckForNull String getCredentialsId() {
         return credentialsId;
     }
 
@@ -66,7 +62,7 @@ public final class MetricsEntry implements Describable<MetricsEntry> {
     }
 
     /** What the server's certificate is checked against, in PEM form. */
-    public String getCaCertificate() {
+    public @CheckForNull String getCaCertificate() {
         return caCertificate;
     }
 

@@ -1,9 +1,8 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
-import com.cloudbees.plugins.credentials.common.StandardUsernamePasswordCredentials;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.Extension;
 import hudson.model.Describable;
-import hudson.model.Descriptor;
 import hudson.util.FormValidation;
 import hudson.util.ListBoxModel;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
@@ -47,17 +46,17 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
     }
 
     /** For messages. */
-    public String getName() {
+    public @CheckForNull String getName() {
         return name;
     }
 
     /** Its address. */
-    public String getUrl() {
+    public @CheckForNull String getUrl() {
         return url;
     }
 
     /** Name of the form that it wants; null: the usual one. */
-    public String getForm() {
+    public @CheckForNull String getForm() {
         return form;
     }
 
@@ -69,7 +68,7 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
     }
 
     /** Id of the secret text that signs notifications. */
-    public String getSecretId() {
+    public @CheckForNull String getSecretId() {
         return secretId;
     }
 
@@ -80,7 +79,7 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
     }
 
     /** Id of a token, or of user and password. */
-    public String getCredentialsId() {
+    public @CheckForNull String getCredentialsId() {
         return credentialsId;
     }
 
@@ -108,7 +107,7 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
     }
 
     /** What the receiver's certificate is checked against, in PEM form. */
-    public String getCaCertificate() {
+    public @CheckForNull String getCaCertificate() {
         return caCertificate;
     }
 
@@ -119,7 +118,7 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
     }
 
     /** The Jenkins users of the chat's accounts, such as {@code U012AB3CD=alice}. */
-    public String getAccounts() {
+    public @CheckForNull String getAccounts() {
         return accounts;
     }
 

@@ -1,20 +1,15 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
-import com.cloudbees.plugins.credentials.common.StandardUsernamePasswordCredentials;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.Extension;
 import hudson.model.Describable;
-import hudson.model.Descriptor;
 import hudson.util.FormValidation;
-import hudson.util.ListBoxModel;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import jenkins.model.Jenkins;
-import org.jenkinsci.plugins.plaincredentials.StringCredentials;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
-import org.kohsuke.stapler.QueryParameter;
 import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.verb.POST;
 
@@ -40,17 +35,17 @@ public final class RegistryEntry implements Describable<RegistryEntry> {
     }
 
     /** As steps call it. */
-    public String getName() {
+    public @CheckForNull String getName() {
         return name;
     }
 
     /** Its address. */
-    public String getUrl() {
+    public @CheckForNull String getUrl() {
         return url;
     }
 
     /** The data centre it serves. */
-    public String getIdc() {
+    public @CheckForNull String getIdc() {
         return idc;
     }
 
@@ -61,7 +56,7 @@ public final class RegistryEntry implements Describable<RegistryEntry> {
     }
 
     /** Id of user and password. */
-    public String getCredentialsId() {
+    public @CheckForNull String getCredentialsId() {
         return credentialsId;
     }
 
@@ -72,7 +67,7 @@ public final class RegistryEntry implements Describable<RegistryEntry> {
     }
 
     /** Name of the registry it gets its images from. */
-    public String getUpstream() {
+    public @CheckForNull String getUpstream() {
         return upstream;
     }
 
@@ -83,7 +78,7 @@ public final class RegistryEntry implements Describable<RegistryEntry> {
     }
 
     /** What the registry's certificate is checked against, in PEM form. */
-    public String getCaCertificate() {
+    public @CheckForNull String getCaCertificate() {
         return caCertificate;
     }
 

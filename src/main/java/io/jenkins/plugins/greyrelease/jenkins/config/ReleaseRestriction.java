@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.config;
 import com.cloudbees.hudson.plugins.folder.AbstractFolder;
 import com.cloudbees.hudson.plugins.folder.AbstractFolderProperty;
 import com.cloudbees.hudson.plugins.folder.AbstractFolderPropertyDescriptor;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.Extension;
 import hudson.model.Descriptor;
 import hudson.util.FormValidation;
@@ -35,7 +36,7 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
      * @param rules none, or null: nothing is allowed
      */
     @DataBoundConstructor
-    public ReleaseRestriction(List<ReleaseRule> rules) {
+    public ReleaseRestriction(@CheckForNull List<ReleaseRule> rules) {
         this.rules = rules == null ? new ArrayList<>() : new ArrayList<>(rules);
     }
 
@@ -45,7 +46,7 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
     }
 
     /** Registries and their projects with commas between them; null: not restricted here. */
-    public String getRegistries() {
+    public @CheckForNull String getRegistries() {
         return registries;
     }
 
@@ -56,7 +57,7 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
     }
 
     /** Users and groups with commas between them; null: not restricted here. */
-    public String getApprovers() {
+    public @CheckForNull String getApprovers() {
         return approvers;
     }
 
@@ -113,7 +114,8 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
 
         /** Null if the box is not ticked, or the user may not tick it. */
         @Override
-        public AbstractFolderProperty<?> newInstance(StaplerRequest2 request, JSONObject form) throws FormException {
+        public @CheckForNull AbstractFolderProperty<?> newInstance(StaplerRequest2 request, JSONObject form)
+                throws FormException {
             if (!mayConfigure()) {
                 return null;
             }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.Extension;
 import hudson.model.Describable;
 import hudson.model.Descriptor;
@@ -24,7 +25,7 @@ public final class ReleaseRule implements Describable<ReleaseRule> {
     }
 
     /** Names or {@code label:value} with commas between them; null: every cluster. */
-    public String getClusters() {
+    public @CheckForNull String getClusters() {
         return clusters;
     }
 
@@ -35,7 +36,7 @@ public final class ReleaseRule implements Describable<ReleaseRule> {
     }
 
     /** Names with commas between them; null: every namespace. */
-    public String getNamespaces() {
+    public @CheckForNull String getNamespaces() {
         return namespaces;
     }
 

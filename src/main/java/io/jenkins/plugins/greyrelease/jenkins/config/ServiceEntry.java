@@ -1,9 +1,8 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
-import com.cloudbees.plugins.credentials.common.StandardUsernamePasswordCredentials;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.Extension;
 import hudson.model.Describable;
-import hudson.model.Descriptor;
 import hudson.util.FormValidation;
 import hudson.util.ListBoxModel;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
@@ -37,12 +36,12 @@ public final class ServiceEntry implements Describable<ServiceEntry> {
     }
 
     /** Its address. */
-    public String getUrl() {
+    public @CheckForNull String getUrl() {
         return url;
     }
 
     /** Id of a token, or of user and password. */
-    public String getCredentialsId() {
+    public @CheckForNull String getCredentialsId() {
         return credentialsId;
     }
 
@@ -53,7 +52,7 @@ public final class ServiceEntry implements Describable<ServiceEntry> {
     }
 
     /** What the server's certificate is checked against, in PEM form. */
-    public String getCaCertificate() {
+    public @CheckForNull String getCaCertificate() {
         return caCertificate;
     }
 
@@ -64,7 +63,7 @@ public final class ServiceEntry implements Describable<ServiceEntry> {
     }
 
     /** Id of the secret text that SonarQube signs its webhooks with. */
-    public String getWebhookSecretId() {
+    public @CheckForNull String getWebhookSecretId() {
         return webhookSecretId;
     }
 
@@ -75,7 +74,7 @@ public final class ServiceEntry implements Describable<ServiceEntry> {
     }
 
     /** The Jenkins users of Jira's accounts, such as {@code asmith=alice, bob=bob}. */
-    public String getAccounts() {
+    public @CheckForNull String getAccounts() {
         return accounts;
     }
 
@@ -142,8 +141,7 @@ public final class ServiceEntry implements Describable<ServiceEntry> {
         /** Whether it is an address. */
         @POST
         public FormValidation doCheckUrl(@QueryParameter String url, @QueryParameter String credentialsId) {
-            return ConfigForms.checkBegun(
-                    () -> problems("url", FormTexts.address(url)), url, credentialsId);
+            return ConfigForms.checkBegun(() -> problems("url", FormTexts.address(url)), url, credentialsId);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.config;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import hudson.model.UnprotectedRootAction;
 import hudson.security.csrf.CrumbExclusion;
 import jakarta.servlet.FilterChain;
@@ -21,7 +22,7 @@ public abstract class SignedWebhook implements UnprotectedRootAction {
 
     /** No link: there is nothing for people to see. */
     @Override
-    public String getIconFileName() {
+    public @CheckForNull String getIconFileName() {
         return null;
     }
 

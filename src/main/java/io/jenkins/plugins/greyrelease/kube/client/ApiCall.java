@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.kube.client;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import java.util.Map;
 
 /**
@@ -11,7 +12,13 @@ import java.util.Map;
  * @param body null for none
  * @param headers beside those of every call
  */
-record ApiCall(String doing, String method, String path, String contentType, String body, Map<String, String> headers) {
+record ApiCall(
+        String doing,
+        String method,
+        String path,
+        String contentType,
+        @CheckForNull String body,
+        Map<String, String> headers) {
     static final String JSON = "application/json";
     static final String JSON_PATCH = "application/json-patch+json";
 

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.kube.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
@@ -222,7 +223,7 @@ final class ApiErrors {
         return text.length() > LONGEST ? text.substring(0, LONGEST) + "…" : text;
     }
 
-    private static Duration wait(JsonNode status, String header) {
+    private static @CheckForNull Duration wait(JsonNode status, String header) {
         int seconds = status.path("details").path("retryAfterSeconds").asInt(0);
         if (header != null && header.matches("\\d{1,6}")) {
             seconds = Integer.parseInt(header);

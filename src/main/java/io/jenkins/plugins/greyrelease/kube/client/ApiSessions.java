@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.kube.client;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
@@ -121,7 +122,7 @@ final class ApiSessions implements AutoCloseable {
     }
 
     /** Stores the new session, or none. Returns the session to close. */
-    private synchronized ApiSession settle(ApiSession before, ApiSession after) {
+    private synchronized @CheckForNull ApiSession settle(ApiSession before, ApiSession after) {
         review = null;
         reviewedAt = scheduler.elapsed();
         if (closed) {

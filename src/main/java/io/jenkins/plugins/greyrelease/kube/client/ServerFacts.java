@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.kube.client;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -57,7 +58,7 @@ public record ServerFacts(String version, Optional<Duration> ahead, Optional<Str
      * @param date value of the header, or null
      * @param here our time
      */
-    static Optional<Duration> ahead(String date, Instant here) {
+    static Optional<Duration> ahead(@CheckForNull String date, Instant here) {
         if (date == null) {
             return Optional.empty();
         }
