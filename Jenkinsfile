@@ -1,8 +1,8 @@
-// Builds this project itself on an agent with a JDK and Maven.
+// Builds this project itself on an agent with a JDK and Maven 3.9.6 or newer.
 pipeline {
   agent any
   options {
-    timeout(time: 60, unit: 'MINUTES')
+    timeout(time: 90, unit: 'MINUTES')
   }
   stages {
     stage('Rehearse') {
@@ -15,10 +15,15 @@ pipeline {
         sh 'mvn -B verify'
       }
     }
+    stage('Jenkins test harness') {
+      steps {
+        sh 'mvn -B -f jenkins-pom.xml verify'
+      }
+    }
   }
   post {
     always {
-      junit 'target/surefire-reports/*.xml'
+      junit 'target/*-reports/TEST-*.xml, target/jenkins/surefire-reports/TEST-*.xml'
       archiveArtifacts artifacts: 'grey-report.html', allowEmptyArchive: true
     }
   }

@@ -9,7 +9,7 @@
   <parent>
     <groupId>org.jenkins-ci.plugins</groupId>
     <artifactId>plugin</artifactId>
-    <version>6.2138.v03274d462c13</version>
+    <version>6.2221.va_045130417c9</version>
     <relativePath/>
   </parent>
   <groupId>org.example</groupId>
