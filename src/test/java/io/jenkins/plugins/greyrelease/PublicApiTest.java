@@ -75,7 +75,8 @@ class PublicApiTest {
                         type.getDeclaredFields(), type.getDeclaredConstructors(), type.getDeclaredMethods())
                 .flatMap(Arrays::stream)
                 .filter(each -> (each.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0)
-                .map(each -> each.toString().replace(" " + type.getName() + ".", " ").replace("public ", ""))
+                .map(each ->
+                        each.toString().replace(" " + type.getName() + ".", " ").replace("public ", ""))
                 .filter(line -> !line.matches(".* (toString\\(\\)|hashCode\\(\\)|equals\\(java.lang.Object\\))"))
                 .sorted();
         return Stream.of(Stream.of(Modifier.toString(type.getModifiers())), supertypes, members)

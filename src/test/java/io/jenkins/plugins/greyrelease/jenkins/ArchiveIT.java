@@ -16,6 +16,8 @@ import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarInputStream;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +74,19 @@ class ArchiveIT {
                         "WEB-INF/lib/protobuf-java-4.33.2.jar",
                         "WEB-INF/lib/rfc5545-datetime-0.3.jar",
                         "WEB-INF/lib/sonar-ws-26.2.0.119303.jar");
+    }
+
+    @Test
+    void itsLicenceListNamesExactlyTheBundledLibraries() throws IOException {
+        String licences = Files.readString(Path.of("target/plugin/licenses.xml"));
+        Stream<String> listed = Pattern.compile(
+                        "<l:dependency artifactId=\"(?!grey-release)(.+?)\".* version=\"(.+?)\"")
+                .matcher(licences)
+                .results()
+                .map(each -> "WEB-INF/lib/" + each.group(1) + "-" + each.group(2) + ".jar");
+
+        assertThat(Stream.concat(listed, Stream.of(OWN))).containsExactlyInAnyOrderElementsOf(INSIDE.keySet());
+        assertThat(INSIDE.get(OWN)).contains("META-INF/licenses/LGPL-3.0.txt");
     }
 
     @Test
