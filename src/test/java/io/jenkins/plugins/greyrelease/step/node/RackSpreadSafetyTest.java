@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of {@code rackSpread(apply:)} in the manual. More seeds: {@code -Dgrey.rackSeeds=500}. */
 class RackSpreadSafetyTest {
-    private static final String ZONE = RackSpreadArgs.ZONE;
+    private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String REQUIRED = "topologySpreadConstraints: [{topologyKey: " + ZONE
             + ", maxSkew: 5, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: cart}}}]";
 
