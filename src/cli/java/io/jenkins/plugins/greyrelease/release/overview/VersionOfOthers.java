@@ -1,4 +1,4 @@
-package io.jenkins.plugins.greyrelease.release.version;
+package io.jenkins.plugins.greyrelease.release.overview;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
