@@ -6,7 +6,6 @@ import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 
 /**
  * Whether a cluster answers, and whether it accepts writes. Only longer interruptions are reported. Writes are watched
@@ -28,7 +27,7 @@ public final class ClusterReachability {
 
     private final Scheduler scheduler;
     private final Executor serial;
-    private final Consumer<RolloutEvent> listener;
+    private final RolloutListener listener;
     private Duration callsFailSince;
     private Duration cachesFailSince;
     private String problem = "";
@@ -39,7 +38,7 @@ public final class ClusterReachability {
     private Duration due;
     private Scheduler.Timer timer = () -> {};
 
-    ClusterReachability(Scheduler scheduler, Executor serial, Consumer<RolloutEvent> listener) {
+    ClusterReachability(Scheduler scheduler, Executor serial, RolloutListener listener) {
         this.scheduler = scheduler;
         this.serial = serial;
         this.listener = listener;
@@ -114,7 +113,7 @@ public final class ClusterReachability {
             tell(Told.TAKES_NO_WRITES, standstill(now.minus(writeSince)));
         } else if (told == Told.SILENT && silent == null || told == Told.TAKES_NO_WRITES && writeSince == null) {
             told = Told.WELL;
-            listener.accept(new RolloutEvent.Reachable());
+            listener.reachable();
         }
         wake(now, silent != null ? silent.plus(PATIENCE) : writeSince != null ? writeSince.plus(WRITES) : null);
     }
@@ -122,7 +121,7 @@ public final class ClusterReachability {
     private void tell(Told what, String words) {
         if (told != what) {
             told = what;
-            listener.accept(new RolloutEvent.Unreachable(words));
+            listener.unreachable(words);
         }
     }
 

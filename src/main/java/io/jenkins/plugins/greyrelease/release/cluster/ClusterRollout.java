@@ -25,9 +25,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +45,7 @@ public final class ClusterRollout {
     private final String plan;
     private final ProcessContext engine;
     private final Executor serial;
-    private final Consumer<RolloutEvent> listener;
+    private final RolloutListener listener;
     private final ClusterReachability contact;
     private final Backoff backoff;
     private final DeferredPreflight admission;
@@ -80,7 +79,7 @@ public final class ClusterRollout {
         this.plan = plan;
         this.engine = engine;
         this.serial = inbox.serial();
-        this.listener = news -> inbox.listener().accept(place.name(), news);
+        this.listener = inbox.listeners().apply(place.name());
         this.contact = new ClusterReachability(engine.scheduler(), serial, listener);
         this.backoff = new Backoff(engine.ids(), Duration.ofMillis(200), Duration.ofSeconds(30));
         this.admission = new DeferredPreflight(place, spec, release, engine, serial, new Doorkeeper());
@@ -91,9 +90,10 @@ public final class ClusterRollout {
     /**
      * Where the events of a cluster go.
      *
+     * @param listeners returns the listener for the name of a cluster
      * @param holdsAnyLease whether the release holds the Lease in one of its clusters
      */
-    public record Inbox(Executor serial, BiConsumer<String, RolloutEvent> listener, BooleanSupplier holdsAnyLease) {}
+    public record Inbox(Executor serial, Function<String, RolloutListener> listeners, BooleanSupplier holdsAnyLease) {}
 
     public RolloutContext place() {
         return place;
@@ -165,7 +165,7 @@ public final class ClusterRollout {
             RolloutAction done =
                     new RolloutAction.Reached(RolloutAction.End.OLD, spec.app() + " was not touched by this release");
             // The caller may be in the middle of giving goals to all clusters.
-            serial.execute(() -> listener.accept(new RolloutEvent.Settled(goal, done)));
+            serial.execute(() -> listener.settled(goal, done));
         }
     }
 
@@ -222,15 +222,14 @@ public final class ClusterRollout {
             boolean stood = told instanceof RolloutAction.Stop;
             told = null;
             if (stood) {
-                listener.accept(new RolloutEvent.Resumed());
+                listener.resumed();
             }
             if (now.already()) {
-                listener.accept(new RolloutEvent.Settled(
-                        goal, new RolloutAction.Reached(RolloutAction.End.NEW, "the new version ran already")));
+                listener.settled(goal, new RolloutAction.Reached(RolloutAction.End.NEW, "the new version ran already"));
                 return;
             }
             warn();
-            listener.accept(new RolloutEvent.Wants(now.standing().desired()));
+            listener.desiredPodsChanged(now.standing().desired());
             if (lease == null) {
                 go(false);
             }
@@ -240,14 +239,14 @@ public final class ClusterRollout {
         public void settled(RolloutAction move) {
             if (!closed && !move.equals(told)) {
                 told = move;
-                listener.accept(new RolloutEvent.Settled(goal, move));
+                listener.settled(goal, move);
             }
         }
     }
 
     /** Publishes warnings about what preflight could not check. */
     public void warn() {
-        place.unproven().forEach(text -> listener.accept(new RolloutEvent.Wrote(ReleaseEvent.Kind.WARNING, text)));
+        place.unproven().forEach(text -> listener.log(ReleaseEvent.Kind.WARNING, text));
     }
 
     /** Called when the command in the cluster's label was carried out or refused. */
@@ -380,10 +379,10 @@ public final class ClusterRollout {
                 && !lease.other().endsWith("/" + release)
                 && !lease.other().startsWith(LeaseKeeper.FAILOVER_HOLDER);
         if (blocked && holdsAnyLease.getAsBoolean() && ++blockedPolls == POLLS_BEFORE_WARNING) {
-            listener.accept(new RolloutEvent.Wrote(
+            listener.log(
                     ReleaseEvent.Kind.WARNING,
                     "still waiting for the Lease of " + spec.app() + ", which " + lease.other()
-                            + " holds. If that release is waiting for a cluster of this one, roll one of them back"));
+                            + " holds. If that release is waiting for a cluster of this one, roll one of them back");
         }
     }
 
@@ -432,10 +431,10 @@ public final class ClusterRollout {
 
     private void start(Optional<HasMetadata> stable) {
         if (stable.filter(each -> Workloads.isLockedByOther(each, release)).isPresent()) {
-            // No Driving event: it opens the record, and would replace the request that resumes the other release.
+            // No call of driving(): it opens the record, and would replace the request that resumes the other release.
             lockout.start();
         } else {
-            listener.accept(new RolloutEvent.Driving());
+            listener.driving();
         }
         epoch = after(stable);
         drive();
@@ -454,14 +453,14 @@ public final class ClusterRollout {
         }
         Optional<RolloutTerms> terms = place.terms(spec, plan, new RolloutTerms.Holder(release, epoch), revert);
         if (terms.isEmpty()) {
-            listener.accept(new RolloutEvent.Settled(
+            listener.settled(
                     goal,
                     new RolloutAction.Stop(
                             "no-template",
                             "the " + (revert ? "old" : "new") + " version of " + spec.app() + " in " + place.name()
                                     + " is not in the "
                                     + engine.strategy().kind().kind()
-                                    + "'s history any more: release it by its image")));
+                                    + "'s history any more: release it by its image"));
             return;
         }
         Optional<ConfigMap> config = spec.change()

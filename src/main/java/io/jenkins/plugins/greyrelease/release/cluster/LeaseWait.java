@@ -12,7 +12,6 @@ import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.AdminLog;
 import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.logging.Level;
 
 /**
@@ -32,7 +31,7 @@ final class LeaseWait {
     private final String release;
     private final ProcessContext engine;
     private final Executor serial;
-    private final Consumer<RolloutEvent> listener;
+    private final RolloutListener listener;
     private boolean asks;
     private boolean over;
     private boolean occupied;
@@ -45,7 +44,7 @@ final class LeaseWait {
             String release,
             ProcessContext engine,
             Executor serial,
-            Consumer<RolloutEvent> listener) {
+            RolloutListener listener) {
         this.place = place;
         this.spec = spec;
         this.release = release;
@@ -64,8 +63,8 @@ final class LeaseWait {
         if (!asks && !over) {
             asks = true;
             if (holder.startsWith(LeaseKeeper.FAILOVER_HOLDER)) {
-                listener.accept(new RolloutEvent.Wrote(
-                        ReleaseEvent.Kind.WROTE, "waits: " + holder + " holds the lock while it moves the app's pods"));
+                listener.log(
+                        ReleaseEvent.Kind.WROTE, "waits: " + holder + " holds the lock while it moves the app's pods");
             }
             look(holder);
         }
@@ -83,7 +82,7 @@ final class LeaseWait {
                         + "this process drives it now"
                         + (before.isEmpty() ? "" : "; it has taken over the Lease from " + before));
         if (occupied) {
-            listener.accept(new RolloutEvent.Resumed());
+            listener.resumed();
         }
         over = true;
     }
@@ -127,14 +126,14 @@ final class LeaseWait {
                 return;
             }
             announced = true;
-            listener.accept(new RolloutEvent.Wrote(
+            listener.log(
                     ReleaseEvent.Kind.WROTE,
                     "waits: " + holder + " drives release " + other
                             + ", which is this very version and plan; continues here when that release has ended"
                             + (other.equals(release)
                                     ? ", or once its Lease has not changed for " + LeaseKeeper.DURATION.toSeconds()
                                             + " s"
-                                    : "")));
+                                    : ""));
             return;
         }
         ReleaseSpec here = engine.supply().in(place.member().spec(), spec);
@@ -143,7 +142,7 @@ final class LeaseWait {
                 .thenAccept(words -> serial.execute(() -> {
                     if (!over) {
                         occupied = true;
-                        listener.accept(new RolloutEvent.Occupied(words));
+                        listener.occupied(words);
                     }
                 }));
     }

@@ -4,51 +4,49 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 
-/** What {@link RolloutReconciler} and its helpers report to the release. */
-public sealed interface RolloutEvent {
+/** Receives the events of one cluster of a release, on the release's executor. */
+public interface RolloutListener {
 
-    /** The goal was reached, failed or stopped; confirmed by live reads. */
-    record Settled(RolloutGoal goal, RolloutAction move) implements RolloutEvent {}
-
-    /** The reason of the last stop is gone; the cluster goes on. */
-    record Resumed() implements RolloutEvent {}
+    /** This process has acquired the Lease and drives the release in the cluster from now on. */
+    void driving();
 
     /**
-     * The cluster does not answer, or takes no writes.
+     * Another release of the app has started in the cluster after preflight.
      *
-     * @param words for people: since when, what came back, and what to do
+     * @param description which release it is, and what to do
      */
-    record Unreachable(String words) implements RolloutEvent {}
+    void occupied(String description);
 
-    /** It answers again. */
-    record Reachable() implements RolloutEvent {}
+    /** The goal was reached, or has failed or stopped. A live read has confirmed that. */
+    void settled(RolloutGoal goal, RolloutAction outcome);
+
+    /** The cause of the last stop is gone. */
+    void resumed();
+
+    /**
+     * The cluster does not respond, or accepts no writes.
+     *
+     * @param description since when, with which error, and what to do
+     */
+    void unreachable(String description);
+
+    void reachable();
 
     /** The cluster's labels say that the whole release rolls back. */
-    record Told() implements RolloutEvent {}
+    void rollbackLabelled();
 
     /**
-     * Another process wrote a command as a label.
+     * Another process has written a command as a label.
      *
-     * @param label value of {@code ReleaseLabels.ASKED}
+     * @param label the value of {@code ReleaseLabels.ASKED}
      */
-    record Asked(String label) implements RolloutEvent {}
+    void commandReceived(String label);
 
-    /** The app wants another number of pods. */
-    record Wants(int desired) implements RolloutEvent {}
+    void desiredPodsChanged(int desired);
 
-    /** This process has got the Lease and drives the release in the cluster from now on. */
-    record Driving() implements RolloutEvent {}
+    /** A new snapshot was read, so pod counts may have changed. */
+    void observed();
 
-    /**
-     * Another release of the app is under way there. It began after preflight.
-     *
-     * @param words which it is, and what to do
-     */
-    record Occupied(String words) implements RolloutEvent {}
-
-    /** The cluster's state was read: numbers may have changed. */
-    record Looked() implements RolloutEvent {}
-
-    /** A write succeeded, or there is something else to log. */
-    record Wrote(ReleaseEvent.Kind kind, String why) implements RolloutEvent {}
+    /** A write has succeeded, or there is something else to log. */
+    void log(ReleaseEvent.Kind kind, String text);
 }

@@ -13,7 +13,6 @@ import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.traffic.AppRoutes;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Reports what the release needs from each snapshot of a cluster: the desired pods, a rollback and commands in the
@@ -24,14 +23,14 @@ import java.util.function.Consumer;
 final class RolloutObserver {
     private final WorkloadModel model;
     private final RolloutTerms terms;
-    private final Consumer<RolloutEvent> listener;
+    private final RolloutListener listener;
     private volatile AppSnapshot last;
     private ObjectMeta newest;
     private int desired = -1;
     private boolean told;
     private String asked = "";
 
-    RolloutObserver(WorkloadModel model, RolloutTerms terms, Consumer<RolloutEvent> listener) {
+    RolloutObserver(WorkloadModel model, RolloutTerms terms, RolloutListener listener) {
         this.model = model;
         this.terms = terms;
         this.listener = listener;
@@ -47,12 +46,12 @@ final class RolloutObserver {
                 .orElse(desired);
         if (wanted >= 0 && wanted != desired) {
             desired = wanted;
-            listener.accept(new RolloutEvent.Wants(wanted));
+            listener.desiredPodsChanged(wanted);
         }
         String phase = held.map(s -> Workloads.label(s, ReleaseLabels.PHASE)).orElse("");
         if (!told && ReleasePhase.BACK_ALL.label().equals(phase)) {
             told = true;
-            listener.accept(new RolloutEvent.Told());
+            listener.rollbackLabelled();
         }
         String asks = held.map(s -> Workloads.label(s, ReleaseLabels.ASKED))
                 .or(() -> seen.stable()
@@ -63,9 +62,9 @@ final class RolloutObserver {
         // every command has its own nonce; a cache may still show one whose label was removed
         if (!asks.isEmpty() && !asks.equals(asked)) {
             asked = asks;
-            listener.accept(new RolloutEvent.Asked(asks));
+            listener.commandReceived(asks);
         }
-        listener.accept(new RolloutEvent.Looked());
+        listener.observed();
     }
 
     /** After an outage, the cache lags behind live reads. Its replicas must not undo what a live read has reported. */

@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
-import io.jenkins.plugins.greyrelease.release.action.RolloutAction.End;
-import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Reached;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Write;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.release.cluster.ReconcilerState.Decision;
+import io.jenkins.plugins.greyrelease.release.cluster.ReconcilerState.Phase;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppInformers;
 import io.jenkins.plugins.greyrelease.release.snapshot.AppObjects;
@@ -29,23 +29,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.logging.Level;
 
 /**
- * Brings one cluster to its goal: reads its state, decides, sends one write, and starts again. Only one call is under
- * way at a time; events that come meanwhile lead to one more reconciliation.
+ * Brings one cluster to its goal: reads its state, decides, sends one write, and starts again. {@link ReconcilerState}
+ * holds the states and chooses each step; this class has the effects.
  *
  * <p>Threads: everything happens on the release's own executor.
  */
 final class RolloutReconciler {
     private static final Duration REFUSED_AGAIN = Duration.ofSeconds(60);
-
-    /**
-     * A batch needs no live read if it is reached so soon after a write that was decided on one, the write that scales
-     * stable down: the caches that show its pods going are newer than that read.
-     */
-    private static final Duration PROVEN = Duration.ofSeconds(2);
 
     private static final AdminLog LOG = new AdminLog(RolloutReconciler.class);
 
@@ -55,33 +48,23 @@ final class RolloutReconciler {
     private final Scheduler scheduler;
     private final Executor serial;
     private final LeaseKeeper lease;
-    private final Consumer<RolloutEvent> listener;
-    private final Debouncer news;
-    private final AppInformers eyes;
+    private final RolloutListener listener;
+    private final Debouncer changes;
+    private final AppInformers informers;
     private final Backoff backoff;
-    private final ClusterReachability contact;
+    private final ClusterReachability reachability;
     private final ProgressClock progress = new ProgressClock();
-    private final RejectedWrites refused = new RejectedWrites();
+    private final RejectedWrites rejected = new RejectedWrites();
     private final RepeatedWrites repeated = new RepeatedWrites();
     private final RouteClock routes = new RouteClock();
     private final GatewayProbes gateways;
-    private final RolloutObserver reporter;
+    private final RolloutObserver observer;
     private final NewConfigMap config;
     private final Lockout lockout;
     private RolloutGoal goal = new RolloutGoal.Hold();
-    private RolloutAction settled;
+    private ReconcilerState state = ReconcilerState.INITIAL;
     private volatile String doing = "reading";
-    private boolean busy;
-    private boolean marked;
-    /** See {@link #PROVEN}. */
-    private Duration provenUntil = Duration.ZERO;
-
-    /** Whether another release had locked the app in the state that the last decision was based on. */
-    private boolean lockedByOther;
-
     private boolean hasWritten;
-    private boolean closed;
-    private boolean asked;
     private String answered = "";
     private Scheduler.Timer timer;
 
@@ -93,7 +76,7 @@ final class RolloutReconciler {
     record Setting(
             ProcessContext engine,
             Executor serial,
-            Consumer<RolloutEvent> listener,
+            RolloutListener listener,
             Optional<ConfigMap> config,
             Lockout lockout) {}
 
@@ -111,9 +94,9 @@ final class RolloutReconciler {
         void end();
     }
 
-    RolloutReconciler(RolloutContext place, LeaseKeeper lease, RolloutTerms terms, Setting setting) {
+    RolloutReconciler(RolloutContext context, LeaseKeeper lease, RolloutTerms terms, Setting setting) {
         ProcessContext engine = setting.engine();
-        this.cluster = place.cluster();
+        this.cluster = context.cluster();
         this.strategy = engine.strategy();
         this.terms = terms;
         this.scheduler = engine.scheduler();
@@ -123,13 +106,13 @@ final class RolloutReconciler {
         this.config = new NewConfigMap(strategy, setting.config());
         this.lockout = setting.lockout();
         this.backoff = new Backoff(engine.ids(), Duration.ofMillis(200), Duration.ofSeconds(30));
-        this.contact = new ClusterReachability(scheduler, serial, listener);
-        this.reporter = new RolloutObserver(strategy, terms, listener);
+        this.reachability = new ClusterReachability(scheduler, serial, listener);
+        this.observer = new RolloutObserver(strategy, terms, listener);
         this.gateways = new GatewayProbes(cluster, scheduler, serial, this::look);
         progress.begin(scheduler.elapsed());
-        this.news = new Debouncer(scheduler, serial, this::changed);
-        this.eyes = new AppInformers(
-                strategy, cluster, engine.informers(), engine.traffic(), terms, place.selector(), news);
+        this.changes = new Debouncer(scheduler, serial, this::changed);
+        this.informers = new AppInformers(
+                strategy, cluster, engine.informers(), engine.traffic(), terms, context.selector(), changes);
         serial.execute(this::look);
     }
 
@@ -138,18 +121,18 @@ final class RolloutReconciler {
         if (!wanted.equals(goal)) {
             if (wanted instanceof RolloutGoal.Back && !(goal instanceof RolloutGoal.Back)) {
                 // a rollback sends other writes to the same objects
-                refused.clear();
+                rejected.clear();
                 repeated.clear();
             }
             goal = wanted;
-            news.always(wanted instanceof RolloutGoal.Promote);
-            settled = null;
+            changes.always(wanted instanceof RolloutGoal.Promote);
+            state = state.unsettled();
             progress.begin(scheduler.elapsed());
             look();
         }
     }
 
-    /** Called when the command in the cluster's label was carried out or refused. */
+    /** Called when the command in the cluster's label was carried out or rejected. */
     void answered(String label) {
         answered = label;
         look();
@@ -160,20 +143,20 @@ final class RolloutReconciler {
      * every ten seconds: once a goal is reached, changes in the cluster tell when there is something to do.
      */
     void renewed() {
-        if (lease.lost() || asked || !(settled instanceof Reached)) {
+        if (lease.lost() || !state.isAtRest()) {
             look();
         }
     }
 
     /** Called when the Lease could not be renewed. Without it nothing is written. */
     void leaseFailed(KubeException cause) {
-        contact.stopped(cause);
+        reachability.stopped(cause);
     }
 
     /** Forgets failures and rejected writes, because a person said to try again. */
     void retry() {
-        settled = null;
-        refused.clear();
+        state = state.unsettled();
+        rejected.clear();
         repeated.clear();
         progress.begin(scheduler.elapsed());
         look();
@@ -181,27 +164,27 @@ final class RolloutReconciler {
 
     /** See {@link AppInformers#selector(Track)}. */
     String selector(Track track) {
-        return eyes.selector(track);
+        return informers.selector(track);
     }
 
     /** See {@link ClusterRollout#preview}. */
     String preview() {
-        return eyes.preview();
+        return informers.preview();
     }
 
     /** What happens now, in words. Thread-safe. */
     String status() {
-        return contact.lost() ? "unreachable" : doing;
+        return reachability.lost() ? "unreachable" : doing;
     }
 
     /** Pods as last seen; empty if nothing was read yet. Thread-safe. */
     Optional<PodCounts> pods() {
-        return reporter.pods();
+        return observer.pods();
     }
 
     /** See {@link AppRoutes#share}. Thread-safe. */
     Double routed() {
-        return reporter.routed();
+        return observer.routed();
     }
 
     /** Whether a write was sent, whatever its result. */
@@ -211,61 +194,61 @@ final class RolloutReconciler {
 
     /** Stops reading and writing. */
     void close() {
-        if (closed) {
+        if (state.isClosed()) {
             return;
         }
-        closed = true;
+        state = state.in(Phase.CLOSED);
         cancel();
-        contact.close();
+        reachability.close();
         gateways.close();
-        eyes.close();
+        informers.close();
     }
 
     /** Whether there was something to decide from. */
     private boolean changed() {
         look();
-        return eyes.synced();
+        return informers.synced();
     }
 
     /** Decides again from the caches. Called on every change. */
     void look() {
-        if (closed) {
+        if (state.isClosed()) {
             return;
         }
-        contact.watch(eyes.unreachableSince(), eyes.problem());
-        if (busy) {
-            marked = true;
-            if (eyes.synced()) { // a write may take a minute: what people ask for meanwhile is heard
-                reporter.note(eyes.seen(eyes.cached(), frame(false)));
+        reachability.watch(informers.unreachableSince(), informers.problem());
+        state = state.changed();
+        if (state.changePending()) {
+            if (informers.synced()) { // a write may take a minute: what people ask for meanwhile is heard
+                observer.note(informers.seen(informers.cached(), frame(false)));
             }
             return;
         }
-        marked = false;
-        if (!eyes.synced()) {
+        if (!informers.synced()) {
             return;
         }
         if (lease.lost() && !lockout.isActive()) {
             settle(RolloutAction.Stop.takenOver(terms.app(), cluster.name(), lease.other()), true);
             return;
         }
-        act(decide(eyes.cached(), false), false);
+        act(decide(informers.cached(), false));
     }
 
-    private RolloutAction decide(AppObjects objects, boolean live) {
-        AppSnapshot seen = eyes.seen(objects, frame(live));
-        lockedByOther = seen.stable()
+    private Decision decide(AppObjects objects, boolean live) {
+        AppSnapshot seen = informers.seen(objects, frame(live));
+        boolean lockedByOther = seen.stable()
                 .filter(stable -> Workloads.isLockedByOther(stable, terms.release()))
                 .isPresent();
         gateways.note(seen.routes().probes());
         progress.note(seen, scheduler.elapsed());
-        reporter.note(seen);
+        observer.note(seen);
         AppSnapshot timed = seen.timed(progress.at(), routes.note(seen.routes(), scheduler.elapsed()));
         RolloutAction next = config.before(strategy.next(timed, goal, terms));
-        return next instanceof Write write ? repeated.stop(write).orElse(write) : next;
+        return new Decision(
+                next instanceof Write write ? repeated.stop(write).orElse(write) : next, live, lockedByOther);
     }
 
     private AppSnapshot.Frame frame(boolean live) {
-        Set<String> futile = new TreeSet<>(refused.targets());
+        Set<String> futile = new TreeSet<>(rejected.targets());
         if (goal instanceof RolloutGoal.Back) {
             // a rollback continues without a write that it can do without
             futile.addAll(repeated.targets());
@@ -273,107 +256,104 @@ final class RolloutReconciler {
         return new AppSnapshot.Frame(futile, scheduler.elapsed(), progress.at(), gateways.heard(), live, answered);
     }
 
-    private void act(RolloutAction move, boolean live) {
-        if (busy || closed) {
-            // Reporting the snapshot has changed the goal, and a nested reconciliation has already acted on it.
-            return;
-        }
-        if (lockedByOther == lockout.isActive()) {
-            carryOut(move, live);
-        } else if (!live) {
-            lookLive(Duration.ZERO);
-        } else if (lockedByOther) {
-            lockout.start();
-            carryOut(move, true);
-        } else {
-            resumed();
-            lockout.end();
+    private void act(Decision decision) {
+        RolloutAction action = decision.action();
+        switch (state.step(decision, lockout.isActive(), rejected::contains)) {
+            case NOTHING -> {}
+            case CONFIRM_LOCK -> lookLive(Duration.ZERO);
+            case START_LOCKOUT -> {
+                lockout.start();
+                act(decision);
+            }
+            case END_LOCKOUT -> {
+                resumed();
+                lockout.end();
+            }
+            case REPORT_REJECTION -> {
+                reachability.written();
+                settle(rejected.move((Write) action, goal), decision.live());
+            }
+            case CONFIRM_WRITE -> {
+                announce((Write) action);
+                lookLive(Duration.ZERO);
+            }
+            case WRITE -> {
+                announce((Write) action);
+                write((Write) action);
+            }
+            case WAIT -> await((RolloutAction.Wait) action);
+            case ASK_HOLDER -> {
+                nothingToWrite();
+                state = state.askedHolder();
+                doing = "asking who drives the release";
+                lease.renew();
+            }
+            case REPORT -> {
+                nothingToWrite();
+                settle(action, decision.live());
+            }
         }
     }
 
-    private void carryOut(RolloutAction move, boolean live) {
-        if (move instanceof Write write && refused.contains(write)) {
-            contact.written();
-            settle(refused.move(write, goal), live);
-            return;
-        }
+    private void announce(Write write) {
         cancel();
-        if (move instanceof Write write) {
-            contact.wants(write.why());
-            if (!RejectedWrites.isOne(settled)) {
-                resumed();
-            }
-            doing = write.why();
-            if (!live && write.needsLiveRead()) {
-                lookLive(Duration.ZERO);
-            } else if (lease.fresh()) {
-                write(write);
-            } else {
-                lease.renew();
-                doing = "renewing its lease";
-            }
-            return;
-        }
-        contact.written();
-        if (move instanceof RolloutAction.Wait wait) {
+        reachability.wants(write.why());
+        if (state.reported().filter(RejectedWrites::isOne).isEmpty()) {
             resumed();
-            doing = "waiting for " + wait.what();
-            if (!wait.atMost().isZero()) {
-                timer = scheduler.after(wait.atMost(), () -> serial.execute(this::look));
-            }
-        } else if (move instanceof RolloutAction.Stop stop && stop.takenOver() && !asked) {
-            // renewing the Lease shows which process holds it
-            asked = true;
-            doing = "asking who drives the release";
-            lease.renew();
-        } else {
-            settle(move, live);
+        }
+        doing = write.why();
+    }
+
+    private void nothingToWrite() {
+        cancel();
+        reachability.written();
+    }
+
+    private void await(RolloutAction.Wait wait) {
+        nothingToWrite();
+        resumed();
+        doing = "waiting for " + wait.what();
+        if (!wait.atMost().isZero()) {
+            timer = scheduler.after(wait.atMost(), () -> serial.execute(this::look));
         }
     }
 
     private void resumed() {
-        if (settled instanceof RolloutAction.Stop) {
-            listener.accept(new RolloutEvent.Resumed());
+        if (state.isStopped()) {
+            listener.resumed();
         }
-        settled = null;
+        state = state.unsettled();
     }
 
-    private void settle(RolloutAction move, boolean live) {
-        boolean same = move.equals(settled);
-        if (!same && !live && !proven(move)) {
+    private void settle(RolloutAction outcome, boolean live) {
+        if (!live && state.needsConfirmation(outcome, scheduler.elapsed())) {
             lookLive(Duration.ZERO);
             return;
         }
-        if (timer == null && move instanceof RolloutAction.Stop) {
+        if (timer == null && outcome instanceof RolloutAction.Stop) {
             timer = scheduler.after(REFUSED_AGAIN, () -> serial.execute(this::tryRefused));
         }
-        if (same) {
+        if (state.hasReported(outcome)) {
             return;
-        } else if (!(move instanceof RolloutAction.Stop)) {
+        } else if (!(outcome instanceof RolloutAction.Stop)) {
             resumed();
         }
-        settled = move;
-        doing = ActionWriter.words(move);
-        listener.accept(new RolloutEvent.Settled(goal, move));
-    }
-
-    private boolean proven(RolloutAction move) {
-        return move instanceof Reached reached
-                && reached.end() == End.BATCH
-                && scheduler.elapsed().compareTo(provenUntil) < 0;
+        state = state.settled(outcome);
+        doing = ActionWriter.words(outcome);
+        listener.settled(goal, outcome);
     }
 
     /** Tries rejected writes again: rights can be given back without any event. */
     private void tryRefused() {
         timer = null;
-        if (!refused.targets().isEmpty()) {
-            refused.clear();
+        if (!rejected.targets().isEmpty()) {
+            rejected.clear();
             look();
         }
     }
 
     private void lookLive(Duration delay) {
-        busy = true;
+        state = state.in(Phase.READING);
         if (delay.isZero()) {
             readLive();
         } else {
@@ -382,35 +362,41 @@ final class RolloutReconciler {
     }
 
     private void readLive() {
-        if (closed) {
+        if (state.isClosed()) {
             return;
         }
-        eyes.live()
+        informers
+                .live()
                 .whenComplete((objects, failure) -> serial.execute(() -> {
-                    if (closed) {
+                    if (state.isClosed()) {
                         return;
                     }
                     if (failure != null) {
                         KubeException cause = KubeCalls.cause(cluster.name(), "read " + terms.app(), failure);
-                        contact.failed(cause.getMessage());
+                        reachability.failed(cause.getMessage());
                         again(cause);
                         return;
                     }
-                    contact.answered();
-                    busy = false;
-                    act(decide(objects, true), true);
-                    if (marked && !busy) {
+                    reachability.answered();
+                    state = state.in(Phase.IDLE);
+                    act(decide(objects, true));
+                    if (state.changePending() && state.phase() == Phase.IDLE) {
                         look();
                     }
                 }));
     }
 
     private void write(Write write) {
-        busy = true;
+        if (!lease.fresh()) {
+            lease.renew();
+            doing = "renewing its lease";
+            return;
+        }
+        state = state.in(Phase.WRITING);
         hasWritten = true;
         ActionWriter.send(cluster, write)
                 .thenAccept(answers -> serial.execute(() -> {
-                    if (!closed) {
+                    if (!state.isClosed()) {
                         written(answers);
                     }
                 }));
@@ -420,36 +406,34 @@ final class RolloutReconciler {
         List<ActionWriter.Answer> failures =
                 answers.stream().filter(each -> each.failure().isPresent()).toList();
         if (failures.isEmpty()) {
-            contact.written();
+            reachability.written();
             backoff.reset();
             resumed();
         }
         for (ActionWriter.Answer done : answers) {
             if (done.failure().isEmpty()) {
-                done.object().ifPresent(eyes::written);
+                done.object().ifPresent(informers::written);
                 config.wrote(done.write());
                 repeated.note(done.write(), scheduler.elapsed());
                 progress.begin(scheduler.elapsed());
-                listener.accept(
-                        new RolloutEvent.Wrote(done.write().says(), done.write().why()));
+                listener.log(done.write().says(), done.write().why());
             }
         }
         if (failures.isEmpty()) {
-            busy = false;
             boolean live = answers.stream().allMatch(each -> each.write().needsLiveRead());
-            provenUntil = live ? scheduler.elapsed().plus(PROVEN) : Duration.ZERO;
+            state = state.written(live, scheduler.elapsed());
             look();
             return;
         }
         KubeException passing = null;
         for (ActionWriter.Answer failed : failures) {
             KubeException cause = failed.failure().orElseThrow();
-            passing = refused.note(ActionWriter.target(failed.write()), cause) ? passing : cause;
+            passing = rejected.note(ActionWriter.target(failed.write()), cause) ? passing : cause;
         }
         if (passing == null) {
-            contact.written();
+            reachability.written();
         } else {
-            contact.stopped(passing);
+            reachability.stopped(passing);
         }
         again(passing == null ? failures.get(0).failure().orElseThrow() : passing);
     }

@@ -8,7 +8,6 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.cluster.ClusterRollout;
-import io.jenkins.plugins.greyrelease.release.cluster.RolloutEvent;
 import io.jenkins.plugins.greyrelease.release.decide.FleetActions.Action;
 import io.jenkins.plugins.greyrelease.release.decide.FleetDecision;
 import io.jenkins.plugins.greyrelease.release.decide.FleetState;
@@ -248,30 +247,30 @@ final class FleetTracker {
     }
 
     /** Called when a cluster has reached its goal, or cannot. */
-    void settled(String cluster, RolloutEvent.Settled settled) {
+    void settled(String cluster, RolloutGoal goal, RolloutAction outcome) {
         ClusterRollout rollout = rollouts.get(cluster);
-        if (!settled.goal().equals(rollout.goal())) {
+        if (!goal.equals(rollout.goal())) {
             return;
         }
-        if (settled.move() instanceof RolloutAction.Reached reached) {
+        if (outcome instanceof RolloutAction.Reached reached) {
             if (reached.end() == RolloutAction.End.PAUSED) {
                 still.add(cluster);
                 return;
             }
             trouble.remove(cluster);
-            reached(rollout, settled.goal(), reached);
-        } else if (settled.move() instanceof RolloutAction.Failed failed) {
+            reached(rollout, goal, reached);
+        } else if (outcome instanceof RolloutAction.Failed failed) {
             trouble.put(cluster, failed.why());
             if (state.intent() == Intent.BACK) {
                 publisher.say(Kind.PAUSED, cluster, 0, failed.why());
             } else {
                 reason = Message.of("release.in-cluster", "cluster {0}: {1}", cluster, failed.why());
-                publisher.say(Kind.CHECK_FAILED, cluster, batch(settled.goal()), failed.why());
+                publisher.say(Kind.CHECK_FAILED, cluster, batch(goal), failed.why());
                 turn(FleetDecision.failed(state, cluster, spec.failures().onFailure()));
             }
-        } else if (settled.move() instanceof RolloutAction.Stop stop) {
+        } else if (outcome instanceof RolloutAction.Stop stop) {
             trouble.put(cluster, stop.why());
-            publisher.say(Kind.PAUSED, cluster, batch(settled.goal()), stop.why());
+            publisher.say(Kind.PAUSED, cluster, batch(goal), stop.why());
         }
     }
 

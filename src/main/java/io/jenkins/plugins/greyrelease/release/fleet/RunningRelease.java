@@ -12,7 +12,7 @@ import io.jenkins.plugins.greyrelease.release.TrafficShift;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.cluster.ClusterRollout;
-import io.jenkins.plugins.greyrelease.release.cluster.RolloutEvent;
+import io.jenkins.plugins.greyrelease.release.cluster.RolloutListener;
 import io.jenkins.plugins.greyrelease.release.decide.FleetActions;
 import io.jenkins.plugins.greyrelease.release.decide.FleetActions.Action;
 import io.jenkins.plugins.greyrelease.release.decide.FleetDecision;
@@ -79,8 +79,9 @@ final class RunningRelease {
         this.records = new ClusterRecords(open, parts);
         this.turns = new ClusterTurns(spec, parts, open.places().values());
         this.silent = new UnreachableClusters(open, parts);
-        ClusterRollout.Inbox inbox = new ClusterRollout.Inbox(
-                parts.serial(), this::heard, () -> rollouts.values().stream().anyMatch(ClusterRollout::holdsLease));
+        ClusterRollout.Inbox inbox =
+                new ClusterRollout.Inbox(parts.serial(), ClusterListener::new, () -> rollouts.values().stream()
+                        .anyMatch(ClusterRollout::holdsLease));
         open.places()
                 .forEach((name, place) -> rollouts.put(
                         name, new ClusterRollout(place, spec, release, open.plan(), parts.engine(), inbox)));
@@ -184,70 +185,112 @@ final class RunningRelease {
                 outcome == Outcome.RELEASED || !why.isEmpty() ? why : reason().text());
     }
 
-    private void heard(String cluster, RolloutEvent news) {
-        if (closed) {
-            return;
-        }
-        if (news instanceof RolloutEvent.Settled settled
-                && settled.move() instanceof RolloutAction.Stop stop
-                && stop.takenOver()) {
-            over(stop.why(), Outcome.OPEN);
-            return;
-        }
-        if (news instanceof RolloutEvent.Settled settled
-                && settled.move() instanceof RolloutAction.Stop stop
-                && stop.code().equals(RolloutAction.Stop.LOCKED)
-                && hasChangedNothing()) {
-            refuse("cluster " + cluster + ": " + stop.why());
-            return;
-        }
-        if (news instanceof RolloutEvent.Settled settled) {
-            tracker.settled(cluster, settled);
-        } else if (news instanceof RolloutEvent.Wrote wrote) {
-            parts.publisher().say(wrote.kind(), cluster, 0, wrote.why());
-            return;
-        } else if (news instanceof RolloutEvent.Asked asked) {
-            // the event comes in the middle of a reconciliation, which has to finish first
-            parts.serial().execute(() -> asked(cluster, asked.label()));
-            return;
-        } else if (news instanceof RolloutEvent.Driving) {
-            records.open(cluster);
-        } else if (news instanceof RolloutEvent.Occupied other) {
-            occupied(cluster, other.words());
-            return;
-        } else if (news instanceof RolloutEvent.Looked) {
-            parts.hooks().changed();
-            return;
-        } else if (news instanceof RolloutEvent.Resumed) {
-            tracker.trouble(cluster, "");
-            parts.publisher().say(Kind.RESUMED, cluster, 0, "the reason for the pause is gone; goes on");
-        } else if (news instanceof RolloutEvent.Unreachable lost) {
-            tracker.trouble(cluster, lost.words());
-            parts.publisher().say(Kind.UNREACHABLE, cluster, 0, lost.words());
-            tracker.state(tracker.state().with(tracker.state().standing(cluster).answering(false)));
-        } else if (news instanceof RolloutEvent.Reachable) {
-            tracker.trouble(cluster, "");
-            parts.publisher().say(Kind.REACHABLE, cluster, 0, "answers again; goes on");
-            tracker.state(tracker.state().with(tracker.state().standing(cluster).answering(true)));
-            records.whoeverWentOnWithout(cluster, why -> over(why, Outcome.OPEN));
-        } else if (news instanceof RolloutEvent.Told) {
-            tracker.toldToReturn(cluster);
-        } else if (news instanceof RolloutEvent.Wants wants) {
-            tracker.wants(cluster, wants.desired());
-        }
-        step();
-    }
+    /** Reacts to the events of one cluster, until the release is closed. */
+    private final class ClusterListener implements RolloutListener {
+        private final String cluster;
 
-    /**
-     * Called when another release has locked a cluster first. Before this release has changed anything, it is refused;
-     * later it pauses in that cluster.
-     */
-    private void occupied(String cluster, String words) {
-        if (hasChangedNothing()) {
-            refuse(words);
-        } else {
-            RolloutAction stop = new RolloutAction.Stop(RolloutAction.Stop.LOCKED, words);
-            heard(cluster, new RolloutEvent.Settled(rollouts.get(cluster).goal(), stop));
+        ClusterListener(String cluster) {
+            this.cluster = cluster;
+        }
+
+        @Override
+        public void driving() {
+            thenStep(() -> records.open(cluster));
+        }
+
+        /** A release that has changed nothing yet is refused. Otherwise it pauses in this cluster. */
+        @Override
+        public void occupied(String description) {
+            if (!closed && hasChangedNothing()) {
+                refuse(description);
+            } else {
+                settled(rollouts.get(cluster).goal(), new RolloutAction.Stop(RolloutAction.Stop.LOCKED, description));
+            }
+        }
+
+        @Override
+        public void settled(RolloutGoal goal, RolloutAction outcome) {
+            thenStep(() -> {
+                if (outcome instanceof RolloutAction.Stop stop && stop.takenOver()) {
+                    over(stop.why(), Outcome.OPEN);
+                } else if (outcome instanceof RolloutAction.Stop stop
+                        && stop.code().equals(RolloutAction.Stop.LOCKED)
+                        && hasChangedNothing()) {
+                    refuse("cluster " + cluster + ": " + stop.why());
+                } else {
+                    tracker.settled(cluster, goal, outcome);
+                }
+            });
+        }
+
+        @Override
+        public void resumed() {
+            thenStep(() -> {
+                tracker.trouble(cluster, "");
+                parts.publisher().say(Kind.RESUMED, cluster, 0, "the reason for the pause is gone; goes on");
+            });
+        }
+
+        @Override
+        public void unreachable(String description) {
+            thenStep(() -> {
+                tracker.trouble(cluster, description);
+                parts.publisher().say(Kind.UNREACHABLE, cluster, 0, description);
+                answering(false);
+            });
+        }
+
+        @Override
+        public void reachable() {
+            thenStep(() -> {
+                tracker.trouble(cluster, "");
+                parts.publisher().say(Kind.REACHABLE, cluster, 0, "answers again; goes on");
+                answering(true);
+                records.whoeverWentOnWithout(cluster, why -> over(why, Outcome.OPEN));
+            });
+        }
+
+        @Override
+        public void rollbackLabelled() {
+            thenStep(() -> tracker.toldToReturn(cluster));
+        }
+
+        @Override
+        public void commandReceived(String label) {
+            if (!closed) {
+                // The event comes in the middle of a reconciliation, which has to finish first.
+                parts.serial().execute(() -> asked(cluster, label));
+            }
+        }
+
+        @Override
+        public void desiredPodsChanged(int desired) {
+            thenStep(() -> tracker.wants(cluster, desired));
+        }
+
+        @Override
+        public void observed() {
+            if (!closed) {
+                parts.hooks().changed();
+            }
+        }
+
+        @Override
+        public void log(Kind kind, String text) {
+            if (!closed) {
+                parts.publisher().say(kind, cluster, 0, text);
+            }
+        }
+
+        private void answering(boolean answers) {
+            tracker.state(tracker.state().with(tracker.state().standing(cluster).answering(answers)));
+        }
+
+        private void thenStep(Runnable change) {
+            if (!closed) {
+                change.run();
+                step();
+            }
         }
     }
 
