@@ -89,12 +89,6 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ReplicationExecution"}
-    put:
-      operationId: stopExecution
-      tags: [replication]
-      responses:
-        "200":
-          description: It will stop.
   /replication/executions/{id}/tasks:
     get:
       operationId: listTasks

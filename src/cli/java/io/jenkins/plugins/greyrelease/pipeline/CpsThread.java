@@ -145,10 +145,6 @@ final class CpsThread implements BodyRun {
         parent.ifPresent(p -> p.thread().count(evidence));
     }
 
-    AssumptionTally tally() {
-        return tally;
-    }
-
     @Override
     public void cancel(Interruption why) {
         if (over) {

@@ -242,10 +242,6 @@ final class PipelineEngine implements PipelineRun {
         return steps;
     }
 
-    PipelineOptions options() {
-        return options;
-    }
-
     StepAnswers answers() {
         return options.answers();
     }

@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.pipeline;
 
-import io.jenkins.plugins.greyrelease.pipeline.spi.BuildResult;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A run that is under way. On the scheduler's thread. */
@@ -9,11 +7,6 @@ public interface PipelineRun {
 
     /** Completed on the scheduler's thread when the run has ended, in whatever way; never exceptionally. */
     CompletableFuture<PipelineOutcome> done();
-
-    /** The final result; empty while it runs. */
-    default Optional<BuildResult> result() {
-        return Optional.ofNullable(done().getNow(null)).map(PipelineOutcome::result);
-    }
 
     /** The stop button: the innermost steps are aborted, and the run ends when they have. */
     void abort(String reason);

@@ -25,11 +25,6 @@ public record EvictionTerms(
     public static final EvictionTerms USUAL =
             new EvictionTerms(false, false, Optional.empty(), Selector.EVERYTHING, Optional.empty());
 
-    /** The same pods and those with data in emptyDir volumes. */
-    public EvictionTerms droppingData() {
-        return new EvictionTerms(true, force, gracePeriod, selector, agent);
-    }
-
     /** Explains why an isolated pod must stay; empty if the pod is not isolated, or may be evicted anyway. */
     Optional<String> keepsIsolated(Pod pod) {
         return force || DrainedPods.leaving(pod) || DrainedPods.controller(pod).isPresent()

@@ -65,11 +65,6 @@ public final class Harbor {
         return caller.system();
     }
 
-    /** Its address. */
-    String url() {
-        return url.toString();
-    }
-
     /** Where time comes from. */
     Scheduler scheduler() {
         return caller.client().scheduler();
@@ -104,12 +99,6 @@ public final class Harbor {
                         "list the tasks of replication execution " + execution,
                         (client, page) -> call(client, c -> new ReplicationApi(c).listTasks(execution, page, PAGE)))
                 .thenApply(all -> HarborAnswers.task(all, repository));
-    }
-
-    /** Stops an execution. */
-    CompletableFuture<Void> stop(long execution) {
-        return call(
-                client("stop replication execution " + execution), c -> new ReplicationApi(c).stopExecution(execution));
     }
 
     /** The tags of an image. */

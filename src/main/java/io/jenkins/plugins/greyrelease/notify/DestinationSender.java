@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /**
  * Takes notices to one destination, one after the other, so that their order is kept. A destination that does not
- * answer delays nobody: its queue is bounded, the oldest are dropped first, and how many were is said and counted.
+ * answer delays nobody: its queue is bounded, the oldest are dropped first, and how many were is logged.
  *
  * <p>Thread-safe.
  */
@@ -27,7 +27,6 @@ final class DestinationSender {
     private boolean sending;
     private boolean failing;
     private boolean full;
-    private long dropped;
     private long lost;
     private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
 
@@ -49,7 +48,6 @@ final class DestinationSender {
             waiting.add(() -> send(to, notice));
             if (waiting.size() > LONGEST_QUEUE) {
                 waiting.remove();
-                dropped++;
                 lost++;
                 overflows = !full;
                 full = true;
@@ -67,11 +65,6 @@ final class DestinationSender {
         if (begins) {
             executor.execute(this::next);
         }
-    }
-
-    /** How many were never delivered. */
-    synchronized long dropped() {
-        return dropped;
     }
 
     /** Completes when nothing waits. */
@@ -106,7 +99,6 @@ final class DestinationSender {
         String line = "";
         synchronized (this) {
             if (failure != null) {
-                dropped++;
                 lost++;
                 line = failing
                         ? ""

@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.notify;
 
-import java.util.List;
-
 /**
  * Hears what happens in runs.
  *
@@ -15,10 +13,4 @@ public interface NoticeListener {
 
     /** Something has happened. The same may be told again, under the same id. */
     void hear(Notice notice);
-
-    /** All of them, in this order. */
-    static NoticeListener all(NoticeListener... listeners) {
-        List<NoticeListener> each = List.of(listeners);
-        return notice -> each.forEach(listener -> listener.hear(notice));
-    }
 }

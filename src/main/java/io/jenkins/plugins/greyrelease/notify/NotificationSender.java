@@ -47,13 +47,6 @@ public final class NotificationSender implements NoticeListener {
         return sender.computeIfAbsent(name, same -> new DestinationSender(same, executor, log));
     }
 
-    /** How many events were never delivered, by destination. */
-    public synchronized Map<String, Long> dropped() {
-        Map<String, Long> dropped = new TreeMap<>();
-        sender.forEach((name, destinationSender) -> dropped.put(name, destinationSender.dropped()));
-        return dropped;
-    }
-
     /** Completes when nothing waits to be sent. */
     public synchronized CompletableFuture<Void> idle() {
         return CompletableFuture.allOf(

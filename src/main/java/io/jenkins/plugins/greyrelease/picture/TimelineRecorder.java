@@ -24,7 +24,6 @@ public final class TimelineRecorder {
     private final Scheduler scheduler;
     private final Archive archive;
     private ReleaseTimeline recording;
-    private long revision;
     private volatile Release release;
     private boolean looking;
     private boolean saving;
@@ -64,13 +63,6 @@ public final class TimelineRecorder {
         synchronized (this) {
             load();
             return recording;
-        }
-    }
-
-    /** Changes whenever the timeline has changed; starts again with the process. */
-    public long revision() {
-        synchronized (this) {
-            return revision;
         }
     }
 
@@ -145,7 +137,6 @@ public final class TimelineRecorder {
                 return;
             }
             recording = changed;
-            revision++;
             if (saving) {
                 return;
             }

@@ -2,12 +2,10 @@ package io.jenkins.plugins.greyrelease.step;
 
 import io.jenkins.plugins.greyrelease.gitlab.Commits;
 import io.jenkins.plugins.greyrelease.jira.Tickets;
-import io.jenkins.plugins.greyrelease.notify.LinkStore;
 import io.jenkins.plugins.greyrelease.notify.Notice;
 import io.jenkins.plugins.greyrelease.notify.NoticeListener;
 import io.jenkins.plugins.greyrelease.notify.NotificationSender;
 import io.jenkins.plugins.greyrelease.notify.RunFollowers;
-import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,14 +20,6 @@ import java.util.stream.Stream;
  * @param commits the commits that runs release
  */
 public record RunNotifier(NotificationSender sender, Tickets tickets, Commits commits) implements NoticeListener {
-
-    /** Sends nothing. */
-    public static RunNotifier nobody(Scheduler scheduler) {
-        return new RunNotifier(
-                new NotificationSender(List::of, scheduler, line -> {}),
-                new Tickets(Optional::empty, scheduler, LinkStore.none(), (run, line) -> {}, run -> false),
-                new Commits(Optional::empty, scheduler, LinkStore.none(), (run, line) -> {}, run -> false));
-    }
 
     private Stream<RunFollowers<?>> followers() {
         return Stream.of(tickets, commits);

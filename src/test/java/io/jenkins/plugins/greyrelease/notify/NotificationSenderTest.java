@@ -142,7 +142,7 @@ class NotificationSenderTest {
         settle();
         assertThat(receiver.taken()).containsExactly("/hook n0", "/hook n1", "/hook n2");
         assertThat(time.elapsed()).isGreaterThan(Duration.ofSeconds(90)).isLessThan(Duration.ofMinutes(3));
-        assertThat(sender.dropped()).containsEntry("ops", 0L);
+        assertThat(log).noneMatch(line -> line.contains("dropped"));
     }
 
     @Test
@@ -174,7 +174,6 @@ class NotificationSenderTest {
         time.advance(Duration.ofSeconds(1));
         assertThat(receiver.taken()).hasSize(many).endsWith("/hook n" + (many - 1));
         settle();
-        assertThat(sender.dropped()).containsEntry("chat", (long) many);
         assertThat(log)
                 .filteredOn(line -> line.contains("'chat'"))
                 .containsExactly(

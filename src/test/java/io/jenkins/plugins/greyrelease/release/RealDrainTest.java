@@ -13,6 +13,7 @@ import io.jenkins.plugins.greyrelease.disruption.MaintenanceSpec;
 import io.jenkins.plugins.greyrelease.disruption.NodeLabels;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.kube.contract.OnRealClusters;
 import io.jenkins.plugins.greyrelease.kube.contract.RealClusters;
@@ -73,7 +74,7 @@ class RealDrainTest {
                 nodes,
                 1,
                 Duration.ofMinutes(5),
-                EvictionTerms.USUAL.droppingData(),
+                new EvictionTerms(true, false, Optional.empty(), Selector.EVERYTHING, Optional.empty()),
                 Duration.ofMinutes(5),
                 Optional.of(false),
                 false);

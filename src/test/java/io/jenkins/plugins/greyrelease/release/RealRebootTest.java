@@ -13,6 +13,7 @@ import io.jenkins.plugins.greyrelease.disruption.MaintenanceResult;
 import io.jenkins.plugins.greyrelease.disruption.MaintenanceSpec;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.contract.OnRealClusters;
 import io.jenkins.plugins.greyrelease.kube.contract.RealClusters;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
@@ -117,7 +118,7 @@ class RealRebootTest {
                 all,
                 MOST,
                 Duration.ofMinutes(5),
-                EvictionTerms.USUAL.droppingData(),
+                new EvictionTerms(true, false, Optional.empty(), Selector.EVERYTHING, Optional.empty()),
                 Duration.ofMinutes(5),
                 Optional.empty(),
                 false);

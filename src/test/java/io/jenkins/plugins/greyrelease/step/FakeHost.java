@@ -78,7 +78,7 @@ public class FakeHost implements StepEnvironment {
     public FakeHost(Fleet fleet, Scheduler scheduler) {
         this.fleet = fleet;
         this.scheduler = scheduler;
-        this.news = RunNotifier.nobody(scheduler);
+        this.news = RunNotifiers.nobody(scheduler);
     }
 
     @Override

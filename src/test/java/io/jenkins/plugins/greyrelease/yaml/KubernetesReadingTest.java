@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -119,7 +120,9 @@ class KubernetesReadingTest {
             ours = ours.elements().next();
         }
         if (type.equals("quantity") && Quantities.isOne(ours.asText())) {
-            return new BigDecimal(theirs.asText()).compareTo(Quantities.amount(ours.asText())) == 0;
+            return new BigDecimal(theirs.asText())
+                            .compareTo(new Quantity(ours.asText().strip()).getNumericalAmount())
+                    == 0;
         }
         if (type.equals("bytes") && theirs.isNull()) {
             return ours.isNull() || ours.asText().isEmpty();

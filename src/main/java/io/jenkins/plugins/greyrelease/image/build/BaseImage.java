@@ -39,11 +39,6 @@ public record BaseImage(
         return new BaseImage(Optional.empty(), null, parts);
     }
 
-    /** Its digest; empty for {@code scratch}. */
-    public Optional<Digest> digest() {
-        return name.flatMap(ImageRef::digest);
-    }
-
     /** A label of its first platform, if there is one. */
     public Optional<String> label(String key) {
         JsonNode value = first().config().at("/config/Labels").path(key);

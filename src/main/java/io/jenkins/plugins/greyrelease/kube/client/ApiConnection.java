@@ -37,7 +37,7 @@ final class ApiConnection implements AutoCloseable {
         this.sessions = sessions;
         this.reads = new ReadLimit(scheduler);
         this.answers = new ApiErrors(cluster);
-        this.reach = new ConnectionState(cluster, scheduler);
+        this.reach = new ConnectionState(cluster);
         this.calls = new CallLog(cluster, scheduler);
     }
 

@@ -2,9 +2,6 @@ package io.jenkins.plugins.greyrelease.kube.client;
 
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.runtime.AdminLog;
-import io.jenkins.plugins.greyrelease.runtime.Scheduler;
-import java.time.Instant;
-import java.util.Optional;
 import java.util.logging.Level;
 
 /**
@@ -25,36 +22,24 @@ final class ConnectionState {
     }
 
     private final String cluster;
-    private final Scheduler scheduler;
-    private boolean asked;
-    private Instant since;
-    private String problem;
     private Logged logged = Logged.WELL;
     private boolean closed;
 
-    ConnectionState(String cluster, Scheduler scheduler) {
+    ConnectionState(String cluster) {
         this.cluster = cluster;
-        this.scheduler = scheduler;
     }
 
     void answered() {
-        answered(Logged.WELL, "cluster " + cluster + " answers again");
+        log(Logged.WELL, "cluster " + cluster + " answers again");
     }
 
     /** Called with each failed call. A refusal counts as an answer; a login that cannot be used does not. */
     void failed(KubeException cause) {
         if (cause.status() == UNAUTHORIZED) {
-            answered(
-                    Logged.UNKNOWN_LOGIN,
-                    cause.getMessage() + "; it refuses the credentials that are configured for it");
+            log(Logged.UNKNOWN_LOGIN, cause.getMessage() + "; it refuses the credentials that are configured for it");
         } else if (cause.status() > 0) {
             answered();
         } else {
-            synchronized (this) {
-                asked = true;
-                since = since == null ? scheduler.now() : since;
-                problem = cause.getMessage();
-            }
             log(Logged.SILENT, cause.getMessage());
         }
     }
@@ -62,19 +47,6 @@ final class ConnectionState {
     /** Logs nothing from now on: calls fail when their connection is closed. */
     synchronized void close() {
         closed = true;
-    }
-
-    synchronized ClusterState state() {
-        return new ClusterState(cluster, asked, Optional.ofNullable(since), Optional.ofNullable(problem));
-    }
-
-    private void answered(Logged how, String words) {
-        synchronized (this) {
-            asked = true;
-            since = null;
-            problem = null;
-        }
-        log(how, words);
     }
 
     private void log(Logged now, String words) {

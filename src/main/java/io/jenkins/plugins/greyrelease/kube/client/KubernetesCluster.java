@@ -49,11 +49,6 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
         return name;
     }
 
-    /** Whether it answers. */
-    ClusterState state() {
-        return line.reach().state();
-    }
-
     /** The server's version and clock. */
     CompletableFuture<ServerFacts> about() {
         Instant asked = scheduler.now();

@@ -64,11 +64,6 @@ public final class KubernetesFleet implements AutoCloseable {
         return fleet;
     }
 
-    /** Which clusters answer, in the fleet's order. */
-    public List<ClusterState> states() {
-        return clusters.stream().map(KubernetesCluster::state).toList();
-    }
-
     /**
      * The version and clock of a cluster's API server.
      *

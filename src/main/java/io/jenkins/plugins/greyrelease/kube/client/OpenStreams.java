@@ -39,11 +39,6 @@ final class OpenStreams implements Interceptor {
         }
     }
 
-    /** How many answers are open. */
-    int size() {
-        return open.size();
-    }
-
     @Override
     public Response intercept(Chain chain) throws IOException {
         Request request = chain.request();

@@ -18,7 +18,7 @@ import io.jenkins.plugins.greyrelease.simulator.service.FakeNetwork;
 import io.jenkins.plugins.greyrelease.simulator.service.StandInMetrics;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
-import io.jenkins.plugins.greyrelease.step.RunNotifier;
+import io.jenkins.plugins.greyrelease.step.RunNotifiers;
 import io.jenkins.plugins.greyrelease.step.RunRef;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
@@ -109,7 +109,7 @@ final class RestartedRun {
                         this::services,
                         () -> Registries.NONE,
                         scheduler,
-                        RunNotifier.nobody(scheduler),
+                        RunNotifiers.nobody(scheduler),
                         controller));
         return new TaskRunner(StepCatalog.task(inner, given).orElseThrow(), host, TaskRunner.Rules.NONE).start();
     }

@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.RunNotifier;
+import io.jenkins.plugins.greyrelease.step.RunNotifiers;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import java.util.ArrayList;
@@ -108,8 +109,8 @@ final class Run implements RunCallbacks {
                         (run, namespace, clusters) -> forbidden.get(),
                         new RunNotifier(
                                 ops.sender(life.scheduler(rig.time)),
-                                RunNotifier.nobody(life.scheduler(rig.time)).tickets(),
-                                RunNotifier.nobody(life.scheduler(rig.time)).commits()),
+                                RunNotifiers.nobody(life.scheduler(rig.time)).tickets(),
+                                RunNotifiers.nobody(life.scheduler(rig.time)).commits()),
                         run -> "https://jenkins.example/" + run),
                 rig.ids(),
                 name -> StepCatalog.named(name).orElseThrow());

@@ -173,22 +173,6 @@ class TimelineRecorderTest {
     }
 
     @Test
-    void theRevisionTellsWhetherThereIsAnythingNew() {
-        TimelineRecorder history = history();
-        ReleaseHooks watching = history.watching(hooks);
-        history.follow(release);
-        time.advance(Duration.ofSeconds(1));
-        long before = history.revision();
-        watching.changed();
-        time.advance(Duration.ofSeconds(1));
-        assertThat(history.revision()).isEqualTo(before);
-        release.picture = pods(3, 1);
-        watching.changed();
-        time.advance(Duration.ofSeconds(1));
-        assertThat(history.revision()).isGreaterThan(before);
-    }
-
-    @Test
     void aRestartGoesOnWithTheSameDrawing() {
         TimelineRecorder first = history();
         first.watching(hooks).event(event(Kind.STARTED, "begins release x7f2a"));

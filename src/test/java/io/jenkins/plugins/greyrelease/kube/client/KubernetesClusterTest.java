@@ -18,6 +18,7 @@ import io.jenkins.plugins.greyrelease.kube.Patch;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
+import io.jenkins.plugins.greyrelease.marked.Overheard;
 import io.jenkins.plugins.greyrelease.runtime.LastResort;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import java.time.Duration;
@@ -246,19 +247,16 @@ class KubernetesClusterTest {
     }
 
     @Test
-    void aConnectionThatBreaksIsUnreachableAndSaidSince() {
-        assertThat(server.fleet.states()).singleElement().satisfies(state -> assertThat(state.asked())
-                .isFalse());
-        server.then(HttpExchange::close);
-        assertThat(refusal(one()).reason()).isEqualTo(Reason.UNREACHABLE);
-        var since = server.fleet.states().get(0).unreachableSince();
-        assertThat(since).isPresent();
-        assertThat(refusal(one()).reason()).isEqualTo(Reason.UNREACHABLE);
-        assertThat(server.fleet.states().get(0).unreachableSince()).isEqualTo(since);
+    void aConnectionThatBreaksIsUnreachableAndItsRecoveryIsLogged() {
+        try (Overheard log = new Overheard()) {
+            server.then(HttpExchange::close);
+            assertThat(refusal(one()).reason()).isEqualTo(Reason.UNREACHABLE);
+            assertThat(refusal(one()).reason()).isEqualTo(Reason.UNREACHABLE);
 
-        server.then(200, configMap("one"));
-        get(one());
-        assertThat(server.fleet.states().get(0).unreachableSince()).isEmpty();
+            server.then(200, configMap("one"));
+            get(one());
+            assertThat(log.heard()).contains("cluster gd9-a answers again");
+        }
     }
 
     @Test

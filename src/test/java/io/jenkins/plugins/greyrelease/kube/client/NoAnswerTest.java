@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.kube.Patch;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.WatchListener;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec.Type;
 import io.jenkins.plugins.greyrelease.runtime.LastResort;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,7 +58,6 @@ class NoAnswerTest {
         assertThat(refusal.reason()).isEqualTo(Reason.TIMEOUT);
         assertThat(refusal).hasMessage("cluster gd9-a: patch configmap/one in shop: no answer in time");
         assertThat(server.requests).hasSize(1);
-        assertThat(server.fleet.states().get(0).unreachableSince()).isPresent();
         return true;
     }
 

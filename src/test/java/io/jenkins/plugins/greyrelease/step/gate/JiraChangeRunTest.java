@@ -16,7 +16,7 @@ import io.jenkins.plugins.greyrelease.simulator.service.FakeNetwork;
 import io.jenkins.plugins.greyrelease.simulator.service.StandInJira;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import io.jenkins.plugins.greyrelease.step.FakeHost;
-import io.jenkins.plugins.greyrelease.step.RunNotifier;
+import io.jenkins.plugins.greyrelease.step.RunNotifiers;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
@@ -205,7 +205,7 @@ class JiraChangeRunTest {
         run(arguments);
         assertThat(server.keys()).as("the step was called again").containsExactly("CHG-1");
         run(arguments);
-        host.news = RunNotifier.nobody(time);
+        host.news = RunNotifiers.nobody(time);
         host.notes.put("ticket", "CHG-1");
         run(arguments);
         assertThat(server.keys()).as("the step goes on in another process").containsExactly("CHG-1");

@@ -1,0 +1,22 @@
+package io.jenkins.plugins.greyrelease.step;
+
+import io.jenkins.plugins.greyrelease.gitlab.Commits;
+import io.jenkins.plugins.greyrelease.jira.Tickets;
+import io.jenkins.plugins.greyrelease.notify.LinkStore;
+import io.jenkins.plugins.greyrelease.notify.NotificationSender;
+import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import java.util.List;
+import java.util.Optional;
+
+/** Notifiers for tests. */
+public final class RunNotifiers {
+    private RunNotifiers() {}
+
+    /** Sends nothing. */
+    public static RunNotifier nobody(Scheduler scheduler) {
+        return new RunNotifier(
+                new NotificationSender(List::of, scheduler, line -> {}),
+                new Tickets(Optional::empty, scheduler, LinkStore.none(), (run, line) -> {}, run -> false),
+                new Commits(Optional::empty, scheduler, LinkStore.none(), (run, line) -> {}, run -> false));
+    }
+}
