@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.approval;
 
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,6 +37,7 @@ public record Approval(
         List<Note> notes,
         ApprovalOutcome outcome) {
     private static final int CODE = 8;
+    private static final Message TOO_LATE = Message.of("approval.too-late", "the time for it was over");
 
     public Approval {
         shown = Collections.unmodifiableMap(new LinkedHashMap<>(shown));
@@ -48,9 +50,15 @@ public record Approval(
      *
      * @param changed whether it says that votes are bound to something else from then on
      */
-    public record Note(Instant at, String text, boolean changed) {
-        Note(Instant at, String text) {
-            this(at, text, false);
+    public record Note(Instant at, Message message, boolean changed) {
+
+        Note(Instant at, Message message) {
+            this(at, message, false);
+        }
+
+        /** The English text. */
+        public String text() {
+            return message.text();
         }
     }
 
@@ -69,22 +77,41 @@ public record Approval(
     /** A person votes. */
     public Approval vote(Vote vote, ApproverDirectory people) {
         if (outcome.closed()) {
-            return noted(vote.at(), vote.words() + " (" + vote.from() + "), too late: it is " + outcome.name());
+            return noted(
+                    vote.at(),
+                    Message.of(
+                            "approval.vote-after-end",
+                            "{0} ({1}), too late: it is {2}",
+                            vote.message(),
+                            vote.from(),
+                            outcome.name()));
         }
         VoteCounter count = new VoteCounter(rules, ballot, people);
-        Optional<String> objection = late(vote.at()) ? Optional.of("the time for it was over") : count.objection(vote);
+        Optional<Message> objection = late(vote.at()) ? Optional.of(TOO_LATE) : count.objection(vote);
         boolean again =
                 votes().stream().anyMatch(each -> people.key(each.person()).equals(people.key(vote.person())));
         List<RecordedVote> all = new ArrayList<>(casts);
         all.add(new RecordedVote(vote, objection));
         Approval cast = new Approval(id, message, rules, ballot, asked, deadline, shown, all, notes, outcome)
                 .look(vote.at(), people);
-        String what = vote.words() + (vote.comment().isBlank() ? "" : ", \"" + vote.comment() + "\"") + " ("
-                + vote.from() + ")";
-        String comes = objection
-                .map(why -> ", which does not count: " + why)
-                .orElse(again ? ", again: it stays one vote" + cast.standing() : cast.standing());
-        return cast.notedBefore(notes.size(), new Note(vote.at(), what + comes));
+        Message what = vote.comment().isBlank()
+                ? Message.of("approval.vote", "{0} ({1})", vote.message(), vote.from())
+                : Message.of(
+                        "approval.vote-with-comment",
+                        "{0}, \"{1}\" ({2})",
+                        vote.message(),
+                        vote.comment(),
+                        vote.from());
+        Message note = objection
+                .map(why -> notCounted(what, why))
+                .orElseGet(() -> cast.withState(
+                        again ? Message.of("approval.vote-again", "{0}, again: it stays one vote", what) : what));
+        return cast.notedBefore(notes.size(), new Note(vote.at(), note));
+    }
+
+    /** The note about a vote that does not count. */
+    public static Message notCounted(Message vote, Message why) {
+        return Message.of("approval.not-counted", "{0}, which does not count: {1}", vote, why);
     }
 
     /** Why this vote would not count if it were given now; empty: it would. */
@@ -92,13 +119,13 @@ public record Approval(
         return outcome.closed()
                 ? Optional.of("it is " + outcome.name())
                 : late(vote.at())
-                        ? Optional.of("the time for it was over")
-                        : new VoteCounter(rules, ballot, people).objection(vote);
+                        ? Optional.of(TOO_LATE.text())
+                        : new VoteCounter(rules, ballot, people).objection(vote).map(Message::text);
     }
 
     /** Why one more person than the quorum has to say yes, in words; empty: the quorum is enough. */
     public Optional<String> oneMore(ApproverDirectory people) {
-        return new VoteCounter(rules, ballot, people).oneMore();
+        return new VoteCounter(rules, ballot, people).oneMore().map(Message::text);
     }
 
     /** Whether the votes are sufficient, and only the release window is still closed. */
@@ -114,12 +141,10 @@ public record Approval(
         VoteCounter count = new VoteCounter(rules, ballot, people);
         ApprovalOutcome next = count.outcome(casts, now, deadline);
         List<Note> said = new ArrayList<>(notes);
-        count.oneMore()
-                .filter(text -> notes.stream().noneMatch(note -> note.text().equals(text)))
-                .ifPresent(text -> said.add(new Note(now, text)));
+        count.oneMore().filter(text -> !hasNote(text)).ifPresent(text -> said.add(new Note(now, text)));
         lost(count).forEach(text -> said.add(new Note(now, text)));
         if (next.closed()) {
-            said.add(new Note(now, words(next)));
+            said.add(new Note(now, state(next)));
         }
         return new Approval(id, message, rules, ballot, asked, deadline, shown, casts, said, next);
     }
@@ -129,16 +154,24 @@ public record Approval(
         if (outcome.closed() || ballot.equals(now)) {
             return this;
         }
-        List<String> changes = ballot.changes(now);
+        Message changes = ballot.changes(now).orElseThrow();
         int voted = votes().size();
-        String text = "changed while it waited: " + String.join(", ", changes) + "; "
-                + (voted == 0
-                        ? "nobody had voted"
-                        : voted == 1
-                                ? "the vote before does not count"
-                                : "the " + voted + " votes before do not count");
-        Optional<String> why =
-                Optional.of("it was for something else: changed meanwhile is " + String.join(", ", changes));
+        Message text =
+                switch (voted) {
+                    case 0 -> Message.of("approval.changed", "changed while it waited: {0}; nobody had voted", changes);
+                    case 1 ->
+                        Message.of(
+                                "approval.changed-after-vote",
+                                "changed while it waited: {0}; the vote before does not count",
+                                changes);
+                    default ->
+                        Message.of(
+                                "approval.changed-after-votes",
+                                "changed while it waited: {0}; the {1} votes before do not count",
+                                changes,
+                                voted);
+                };
+        Optional<Message> why = Optional.of(VoteCounter.outdated(changes));
         List<RecordedVote> all = casts.stream()
                 .map(cast -> cast.refused().isEmpty() ? new RecordedVote(cast.vote(), why) : cast)
                 .toList();
@@ -159,7 +192,7 @@ public record Approval(
         Map<String, Instant> all = new LinkedHashMap<>(shown);
         all.put(place, since);
         return new Approval(id, message, rules, ballot, asked, deadline, all, casts, notes, outcome)
-                .noted(at, place + " shows it as " + code() + " since " + since);
+                .noted(at, Message.of("approval.shown", "{0} shows it as {1} since {2}", place, code(), since));
     }
 
     /** Whether it has this vote already, from the same place. */
@@ -184,13 +217,20 @@ public record Approval(
             return this;
         }
         List<RecordedVote> all = casts.stream()
-                .map(cast -> back.contains(cast.vote()) ? new RecordedVote(cast.vote(), Optional.of(why)) : cast)
+                .map(cast -> back.contains(cast.vote())
+                        ? new RecordedVote(cast.vote(), Optional.of(Message.plain(why)))
+                        : cast)
                 .toList();
         Approval without =
                 new Approval(id, message, rules, ballot, asked, deadline, shown, all, notes, outcome).look(at, people);
         return without.noted(
                 at,
-                "the vote of " + back.get(0).person() + " (" + from + ") was taken back: " + why + without.standing());
+                without.withState(Message.of(
+                        "approval.vote-withdrawn",
+                        "the vote of {0} ({1}) was taken back: {2}",
+                        back.get(0).person(),
+                        from,
+                        why)));
     }
 
     /** Which question it asks: another one after each vote, and after each change of what it is about. From 1. */
@@ -214,7 +254,7 @@ public record Approval(
         }
         ApprovalOutcome end = new ApprovalOutcome.Withdrawn(why);
         return new Approval(id, message, rules, ballot, asked, deadline, shown, casts, notes, end)
-                .noted(at, words(end));
+                .noted(at, state(end));
     }
 
     /** The votes that count for what is asked now, as far as is known without asking who people are. */
@@ -226,13 +266,28 @@ public record Approval(
     }
 
     /** Adds a line to the record. */
-    public Approval noted(Instant at, String text) {
+    public Approval noted(Instant at, Message text) {
         return notedBefore(notes.size(), new Note(at, text));
     }
 
     /** How it stands or ended, for people. */
     public String words() {
-        return words(outcome);
+        return state().text();
+    }
+
+    /** The state or the result as a message. */
+    public Message state() {
+        return state(outcome);
+    }
+
+    /** Whether the record has this note already. Notes of earlier versions have only their text. */
+    public boolean hasNote(Message message) {
+        return notes.stream()
+                .map(Note::message)
+                .anyMatch(each -> each.text().equals(message.text())
+                        || !each.code().isEmpty()
+                                && each.code().equals(message.code())
+                                && each.args().equals(message.args()));
     }
 
     private Approval notedBefore(int index, Note note) {
@@ -245,38 +300,51 @@ public record Approval(
         return deadline.filter(end -> !time.isBefore(end)).isPresent();
     }
 
-    private List<String> lost(VoteCounter count) {
+    private List<Message> lost(VoteCounter count) {
         return votes().stream()
                 .flatMap(vote -> count.objection(vote).stream()
-                        .map(why -> "the vote of " + vote.person() + " does not count any more: " + why))
+                        .map(why -> Message.of(
+                                "approval.vote-lost",
+                                "the vote of {0} does not count any more: {1}",
+                                vote.person(),
+                                why)))
                 .distinct()
-                .filter(text -> notes.stream().noneMatch(note -> note.text().equals(text)))
+                .filter(text -> !hasNote(text))
                 .toList();
     }
 
-    private String standing() {
-        return outcome instanceof ApprovalOutcome.Open open ? ": " + words(open) : "";
+    private Message withState(Message note) {
+        return outcome.closed() ? note : Message.of("approval.with-state", "{0}: {1}", note, state());
     }
 
-    private static String words(ApprovalOutcome of) {
+    private static Message state(ApprovalOutcome of) {
         if (of instanceof ApprovalOutcome.Open open) {
-            return open.yes() + " of " + open.quorum() + (open.enough() ? opening(open) : "");
+            Message votes = Message.of("approval.votes", "{0} of {1}", open.yes(), open.quorum());
+            return open.enough() ? opening(votes, open) : votes;
         } else if (of instanceof ApprovalOutcome.Approved approved) {
-            return "approved by " + String.join(", ", approved.by());
+            return Message.of("approval.approved", "approved by {0}", String.join(", ", approved.by()));
         } else if (of instanceof ApprovalOutcome.Rejected rejected) {
             Vote no = rejected.by();
-            return "rejected by " + no.person() + (no.comment().isBlank() ? "" : ": " + no.comment());
+            return no.comment().isBlank()
+                    ? Message.of("approval.rejected", "rejected by {0}", no.person())
+                    : Message.of("approval.rejected-with-comment", "rejected by {0}: {1}", no.person(), no.comment());
         } else if (of instanceof ApprovalOutcome.TimedOut out) {
             return out.yes() == 0
-                    ? "nobody approved it in time"
-                    : "only " + out.yes() + " of " + out.quorum() + " approved it in time";
+                    ? Message.of("approval.timed-out", "nobody approved it in time")
+                    : Message.of(
+                            "approval.timed-out-with-votes",
+                            "only {0} of {1} approved it in time",
+                            out.yes(),
+                            out.quorum());
         }
-        return "withdrawn: " + ((ApprovalOutcome.Withdrawn) of).why();
+        return Message.of("approval.withdrawn", "withdrawn: {0}", ((ApprovalOutcome.Withdrawn) of).why());
     }
 
-    private static String opening(ApprovalOutcome.Open open) {
+    private static Message opening(Message votes, ApprovalOutcome.Open open) {
         return open.opens()
-                .map(when -> ", waits for the release window, which opens at " + when)
-                .orElse(", and the release window never opens again");
+                .map(when -> Message.of(
+                        "approval.window-opens", "{0}, waits for the release window, which opens at {1}", votes, when))
+                .orElse(Message.of(
+                        "approval.window-never-opens", "{0}, and the release window never opens again", votes));
     }
 }

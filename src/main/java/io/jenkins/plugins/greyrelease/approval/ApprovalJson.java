@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
 import io.jenkins.plugins.greyrelease.runtime.Json;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,6 +72,7 @@ public final class ApprovalJson {
     private static void cast(ObjectNode node, RecordedVote cast) {
         vote(node, cast.vote());
         cast.refused().ifPresent(why -> node.put("refused", why));
+        cast.objection().filter(why -> !why.code().isEmpty()).ifPresent(why -> node.set("objection", why.json()));
     }
 
     private static void vote(ObjectNode node, Vote vote) {
@@ -115,7 +117,7 @@ public final class ApprovalJson {
                     .forEach(each -> shown.put(
                             each.getKey(), Instant.parse(each.getValue().asText())));
             List<RecordedVote> casts = new ArrayList<>();
-            node.path("votes").forEach(each -> casts.add(new RecordedVote(readVote(each), text(each, "refused"))));
+            node.path("votes").forEach(each -> casts.add(new RecordedVote(readVote(each), readObjection(each))));
             List<Approval.Note> notes = new ArrayList<>();
             node.path("notes").forEach(each -> notes.add(readNote(each)));
             return new Approval(
@@ -136,16 +138,24 @@ public final class ApprovalJson {
 
     private static void note(ObjectNode node, Approval.Note note) {
         node.put("at", note.at().toString()).put("text", note.text());
+        if (!note.message().code().isEmpty()) {
+            note.message().writeTo(node);
+        }
         if (note.changed()) {
             node.put(CHANGED, true);
         }
     }
 
-    /** Records of earlier versions tell by the words alone that something was changed. */
     private static Approval.Note readNote(JsonNode node) {
-        String text = node.path("text").asText();
-        return new Approval.Note(
-                time(node, "at"), text, node.path(CHANGED).asBoolean(text.startsWith("changed while it waited: ")));
+        Message message = Message.read(node);
+        // format 1 has neither a code nor this flag: the sentence is frozen
+        boolean changed = !node.has("code") && message.text().startsWith("changed while it waited: ");
+        return new Approval.Note(time(node, "at"), message, node.path(CHANGED).asBoolean(changed));
+    }
+
+    private static Optional<Message> readObjection(JsonNode vote) {
+        return Optional.ofNullable(vote.get(vote.has("objection") ? "objection" : "refused"))
+                .map(Message::read);
     }
 
     private static ApprovalRules readRules(JsonNode node) {

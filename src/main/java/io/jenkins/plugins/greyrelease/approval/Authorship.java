@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.approval;
 import io.jenkins.plugins.greyrelease.image.checkout.Commit;
 import io.jenkins.plugins.greyrelease.image.checkout.CommitAuthor;
 import io.jenkins.plugins.greyrelease.image.checkout.CommitHistory;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -41,9 +42,12 @@ public record Authorship(Map<String, String> users, List<String> unknown) {
             for (Commit commit : fresh(checkout, trail, unknown)) {
                 for (CommitAuthor person : people(commit)) {
                     Identity who = known.apply(person);
-                    who.users().forEach(user -> users.putIfAbsent(user, "committed " + brief(commit.id())));
+                    who.users()
+                            .forEach(user -> users.putIfAbsent(
+                                    user, Message.english("briefing.committed", "committed {0}", brief(commit.id()))));
                     if (!who.sure()) {
-                        unknown.add(person.words() + " is no known user here");
+                        unknown.add(Message.english(
+                                "briefing.unknown-author", "{0} is no known user here", person.words()));
                     }
                 }
             }
@@ -101,8 +105,12 @@ public record Authorship(Map<String, String> users, List<String> unknown) {
         for (LoggedCommit commit : logged) {
             commit.user()
                     .ifPresentOrElse(
-                            user -> users.putIfAbsent(user, "committed " + brief(commit.id())),
-                            () -> unknown.add("who committed " + brief(commit.id()) + " is no known user here"));
+                            user -> users.putIfAbsent(
+                                    user, Message.english("briefing.committed", "committed {0}", brief(commit.id()))),
+                            () -> unknown.add(Message.english(
+                                    "briefing.unknown-author",
+                                    "{0} is no known user here",
+                                    "who committed " + brief(commit.id()))));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.approval;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Instant;
 
 /**
@@ -24,7 +25,9 @@ public record Vote(String person, boolean yes, Instant at, String comment, Strin
     }
 
     /** {@code alice said yes}. */
-    public String words() {
-        return person + " said " + (yes ? "yes" : "no");
+    public Message message() {
+        return yes
+                ? Message.of("approval.said-yes", "{0} said yes", person)
+                : Message.of("approval.said-no", "{0} said no", person);
     }
 }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.approval;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,43 +47,52 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
     }
 
     /** One more than the quorum where an author who is not known may be among those who say yes. */
+    /** The objection to a vote whose subject has changed. */
+    static Message outdated(Message changes) {
+        return Message.of("approval.outdated", "it was for something else: changed meanwhile is {0}", changes);
+    }
+
     private int needed() {
         return rules.quorum() + (oneMore().isPresent() ? 1 : 0);
     }
 
     /** Why that is so, in words; empty: the quorum is enough. */
-    Optional<String> oneMore() {
+    Optional<Message> oneMore() {
         List<String> unknown = rules.separateDuties() ? people.unknownAuthors() : List.of();
         if (unknown.isEmpty()) {
             return Optional.empty();
         }
         int more = unknown.size() - MOST_REASONS;
-        return Optional.of("one more person than the quorum of " + rules.quorum()
-                + " has to say yes, since not all authors are known: "
-                + String.join("; ", unknown.subList(0, Math.min(MOST_REASONS, unknown.size())))
-                + (more > 0 ? "; and " + more + " more" : ""));
+        Message reasons = Message.plain(String.join("; ", unknown.subList(0, Math.min(MOST_REASONS, unknown.size())))
+                + (more > 0 ? "; " + Message.english("briefing.more", "and {0} more", more) : ""));
+        return Optional.of(Message.of(
+                "approval.one-more",
+                "one more person than the quorum of {0} has to say yes, since not all authors are known: {1}",
+                rules.quorum(),
+                reasons));
     }
 
     /** Why a vote does not count now; empty: it does. */
-    Optional<String> objection(Vote vote) {
-        List<String> changed = vote.ballot().changes(ballot);
-        if (!changed.isEmpty()) {
-            return Optional.of("it was for something else: changed meanwhile is " + String.join(", ", changed));
+    Optional<Message> objection(Vote vote) {
+        Optional<Message> changed = vote.ballot().changes(ballot);
+        if (changed.isPresent()) {
+            return changed.map(VoteCounter::outdated);
         }
         if (!vote.yes()) {
             return entitled(vote.person()) || people.mayStop(vote.person())
                     ? Optional.empty()
-                    : Optional.of(vote.person() + " is not among the approvers");
+                    : Optional.of(Message.of("approval.not-approver", "{0} is not among the approvers", vote.person()));
         }
         if (!entitled(vote.person())) {
-            return Optional.of(vote.person() + " is not among the approvers");
+            return Optional.of(Message.of("approval.not-approver", "{0} is not among the approvers", vote.person()));
         }
         Optional<String> involved = rules.separateDuties() ? people.involved(vote.person()) : Optional.empty();
         if (involved.isPresent()) {
-            return Optional.of(vote.person() + " " + involved.get() + ", and duties are separate");
+            return Optional.of(
+                    Message.of("approval.involved", "{0} {1}, and duties are separate", vote.person(), involved.get()));
         }
         return rules.commentNeeded() && vote.comment().isBlank()
-                ? Optional.of("a comment is needed")
+                ? Optional.of(Message.of("approval.comment-needed", "a comment is needed"))
                 : Optional.empty();
     }
 

@@ -1,9 +1,10 @@
 package io.jenkins.plugins.greyrelease.approval;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a vote is about and bound to: it counts for exactly this and for nothing else. All parts are empty where the
@@ -28,13 +29,17 @@ public record VoteSubject(String release, String app, String plan, String image,
     }
 
     /** The parts that differ from a newer one, in words, such as {@code the batch (1/3, now 2/3)}. */
-    public List<String> changes(VoteSubject newer) {
+    public Optional<Message> changes(VoteSubject newer) {
         Map<String, String> now = newer.parts();
         return parts().entrySet().stream()
                 .filter(part -> !part.getValue().equals(now.get(part.getKey())))
-                .map(part -> "the " + part.getKey() + " (" + shown(part.getValue()) + ", now "
-                        + shown(now.get(part.getKey())) + ")")
-                .toList();
+                .map(part -> Message.of(
+                        "approval.changed-part",
+                        "{0} ({1}, now {2})",
+                        name(part.getKey()),
+                        shown(part.getValue()),
+                        shown(now.get(part.getKey()))))
+                .reduce((first, next) -> Message.of("approval.enumeration", "{0}, {1}", first, next));
     }
 
     /** Its parts by name, in order. */
@@ -52,8 +57,14 @@ public record VoteSubject(String release, String app, String plan, String image,
     /** For people: {@code batch 1/3 of cart in gd9-a, image …, plan 3f9a0b12c4d5}; empty outside of a release. */
     public String words() {
         return ofRelease()
-                ? "batch " + batch + " of " + app + " in " + clusters() + ", image " + image + ", plan "
-                        + plan.substring(0, Math.min(12, plan.length()))
+                ? Message.english(
+                        "briefing.subject",
+                        "batch {0} of {1} in {2}, image {3}, plan {4}",
+                        batch,
+                        app,
+                        clusters(),
+                        image,
+                        plan.substring(0, Math.min(12, plan.length())))
                 : "";
     }
 
@@ -65,7 +76,18 @@ public record VoteSubject(String release, String app, String plan, String image,
                         + " more clusters";
     }
 
-    private static String shown(String part) {
-        return part.isEmpty() ? "none" : part;
+    private static Message name(String part) {
+        return switch (part) {
+            case "release" -> Message.of("approval.part.release", "the release");
+            case "app" -> Message.of("approval.part.app", "the app");
+            case "plan" -> Message.of("approval.part.plan", "the plan");
+            case "image" -> Message.of("approval.part.image", "the image");
+            case "batch" -> Message.of("approval.part.batch", "the batch");
+            default -> Message.of("approval.part.cluster", "the cluster");
+        };
+    }
+
+    private static Message shown(String part) {
+        return part.isEmpty() ? Message.of("approval.none", "none") : Message.plain(part);
     }
 }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.picture;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.figcaption;
@@ -82,7 +83,8 @@ public final class Chart {
                         iff(
                                 Optional.of(samples).filter(RequestBand::isNeeded),
                                 routed -> div(
-                                        div("Requests by version, in %").withClass("requests-title muted"),
+                                        div(say("page.requests-by-version-in", "Requests by version, in %"))
+                                                .withClass("requests-title muted"),
                                         new RequestBand(axis, end, routed).drawing())),
                         xLabels(),
                         output().withClass("readout").attr("aria-hidden", "true"),
@@ -97,7 +99,12 @@ public final class Chart {
 
     private String summary() {
         PodSample last = samples.get(samples.size() - 1);
-        return "ends with " + last.newPods() + " new and " + last.oldPods() + " old, " + last.desired() + " wanted";
+        return say(
+                "page.chart-summary",
+                "ends with {0} new and {1} old, {2} wanted",
+                last.newPods(),
+                last.oldPods(),
+                last.desired());
     }
 
     private ContainerTag<?> drawing(String title) {
@@ -115,7 +122,13 @@ public final class Chart {
                 axis.percent(mark.at()), 0, axis.percent(mark.at()), 100, "mark " + MarkLanes.tone(mark.kind()))));
         return tag("svg")
                 .attr("role", "img")
-                .attr("aria-label", title + ", pods over time: " + summary() + ". The numbers are in the table below.")
+                .attr(
+                        "aria-label",
+                        say(
+                                "page.chart-label",
+                                "{0}, pods over time: {1}. The numbers are in the table below.",
+                                title,
+                                summary()))
                 .attr("width", "100%")
                 .attr("height", "100%")
                 .with(shapes);

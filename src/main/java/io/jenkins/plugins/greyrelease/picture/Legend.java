@@ -1,18 +1,16 @@
 package io.jenkins.plugins.greyrelease.picture;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.div;
-import static j2html.TagCreator.each;
 import static j2html.TagCreator.p;
 import static j2html.TagCreator.span;
 import static j2html.TagCreator.tag;
 import static j2html.TagCreator.text;
 
 import j2html.tags.ContainerTag;
-import java.util.List;
 
 /** What the areas of a chart mean; once in a page. */
 public final class Legend {
-    private static final List<String> AREAS = List.of("new", "new-starting", "old", "old-starting");
 
     private Legend() {}
 
@@ -20,18 +18,24 @@ public final class Legend {
     public static ContainerTag<?> keys() {
         return div().withClass("grey-legend")
                 .attr("role", "group")
-                .attr("aria-label", "Legend")
-                .with(each(
-                        AREAS,
-                        area -> key(
-                                Svg.rect(0, 0, 100, 100, "area " + area),
-                                area.replace("-starting", ", not serving").replaceFirst("^(new|old)$", "$1, serving"))))
+                .attr("aria-label", say("page.legend", "Legend"))
                 .with(
-                        key(Svg.line(0, 50, 100, 50, "desired"), "wanted"),
+                        area("new", say("page.legend.new", "new, serving")),
+                        area("new-starting", say("page.legend.new-starting", "new, not serving")),
+                        area("old", say("page.legend.old", "old, serving")),
+                        area("old-starting", say("page.legend.old-starting", "old, not serving")))
+                .with(
+                        key(Svg.line(0, 50, 100, 50, "desired"), say("page.legend.wanted", "wanted")),
                         // picture.js puts it below: without the script it is not true
-                        p("Point at a chart, or go through it with the arrow keys, to read its numbers.")
+                        p(say(
+                                        "page.point-at-a-chart-or",
+                                        "Point at a chart, or go through it with the arrow keys, to read its numbers."))
                                 .withClass("grey-hint")
                                 .attr("hidden", ""));
+    }
+
+    private static ContainerTag<?> area(String cls, String words) {
+        return key(Svg.rect(0, 0, 100, 100, "area " + cls), words);
     }
 
     private static ContainerTag<?> key(ContainerTag<?> shape, String words) {

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.picture;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.compat.StoredSentences;
@@ -33,6 +35,11 @@ public record Mark(
         return coded == null ? Message.plain(text) : coded;
     }
 
+    /** The kind and the text, for a page. */
+    public String describe() {
+        return say("page.mark", "{0}: {1}", kind.title, message());
+    }
+
     /** The number of the batch, for a mark of kind {@link Kind#BATCH}. */
     public Optional<String> batch() {
         return coded == null
@@ -43,41 +50,41 @@ public record Mark(
     /** What a mark speaks of. */
     public enum Kind {
         /** A release begins, or goes on after its process died. */
-        RELEASE("Release"),
+        RELEASE(Message.of("page.mark.release", "Release")),
         /** A batch begins. */
-        BATCH("Batch"),
+        BATCH(Message.of("page.mark.batch", "Batch")),
         /** Somebody, or a rehearsal in their place, was asked or answered. */
-        APPROVAL("Approval"),
+        APPROVAL(Message.of("page.mark.approval", "Approval")),
         /** A rehearsal broke something on purpose. */
-        FAULT("Fault"),
+        FAULT(Message.of("page.mark.fault", "Fault")),
         /** The block of a batch ended well. */
-        CHECK("Check passed"),
+        CHECK(Message.of("page.mark.check", "Check passed")),
         /** The block of a batch, or its pods, failed. */
-        CHECK_FAILED("Check failed"),
+        CHECK_FAILED(Message.of("page.mark.check-failed", "Check failed")),
         /** The release holds. */
-        PAUSE("Paused"),
+        PAUSE(Message.of("page.mark.pause", "Paused")),
         /** The release goes on. */
-        RESUME("Resumed"),
+        RESUME(Message.of("page.mark.resume", "Resumed")),
         /** The release begins to roll back. */
-        ROLLBACK("Rollback"),
+        ROLLBACK(Message.of("page.mark.rollback", "Rollback")),
         /** The canary's ReplicaSet goes to the stable Deployment. */
-        HANDOVER("Hand-over"),
+        HANDOVER(Message.of("page.mark.handover", "Hand-over")),
         /** The autoscaler is held still. */
-        FREEZE("Autoscaler frozen"),
+        FREEZE(Message.of("page.mark.freeze", "Autoscaler frozen")),
         /** The autoscaler works again. */
-        THAW("Autoscaler restored"),
+        THAW(Message.of("page.mark.thaw", "Autoscaler restored")),
         /** Anything else. */
-        NOTE("Note");
+        NOTE(Message.of("page.mark.note", "Note"));
 
-        private final String title;
+        private final Message title;
 
-        Kind(String title) {
+        Kind(Message title) {
             this.title = title;
         }
 
         /** The kind for people. */
         public String title() {
-            return title;
+            return title.shown();
         }
     }
 

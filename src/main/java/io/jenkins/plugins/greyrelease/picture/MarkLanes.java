@@ -108,7 +108,7 @@ public final class MarkLanes {
                         .findFirst())
                 .orElse(group.get(0));
         String words = group.stream()
-                .map(mark -> Durations.clock(mark.at()) + " " + mark.kind().title() + ": " + mark.text())
+                .map(mark -> Durations.clock(mark.at()) + " " + mark.describe())
                 .collect(Collectors.joining("\n"));
         String text = sign(shown) + (group.size() > 1 ? "+" : "");
         int width = WIDTH + LETTER * (text.codePointCount(0, text.length()) - 1);

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.picture;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.details;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
@@ -11,32 +12,37 @@ import static j2html.TagCreator.tr;
 
 import io.jenkins.plugins.greyrelease.runtime.Durations;
 import j2html.tags.ContainerTag;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The numbers of a chart, for those who cannot or do not want to look at it; the page's script reads them too. */
 final class SampleTable {
-    private static final List<String> COLUMNS =
-            List.of("Time", "New, serving", "New, all", "Old, serving", "Old, all", "Wanted");
-
-    private static final List<String> WITH_REQUESTS =
-            Stream.concat(COLUMNS.stream(), Stream.of("Requests to new")).toList();
 
     private SampleTable() {}
 
     static ContainerTag<?> of(String title, List<PodSample> samples) {
         boolean routed = RequestBand.isNeeded(samples);
+        List<String> columns = new ArrayList<>(List.of(
+                say("page.time", "Time"),
+                say("page.new-serving", "New, serving"),
+                say("page.new-all", "New, all"),
+                say("page.old-serving", "Old, serving"),
+                say("page.old-all", "Old, all"),
+                say("page.wanted", "Wanted")));
+        if (routed) {
+            columns.add(say("page.requests-to-new", "Requests to new"));
+        }
         return details()
                 .with(
-                        summary("Numbers"),
+                        summary(say("page.numbers", "Numbers")),
                         div().withClass("scroll")
                                 .attr("tabindex", "0")
                                 .attr("role", "region")
-                                .attr("aria-label", "Numbers of " + title)
+                                .attr("aria-label", say("page.numbers-of", "Numbers of {0}", title))
                                 .with(DataTable.of(
                                         "numbers",
-                                        "Pods of " + title,
-                                        routed ? WITH_REQUESTS : COLUMNS,
+                                        say("page.pods-of", "Pods of {0}", title),
+                                        columns,
                                         samples.stream()
                                                 .map(sample -> row(sample, routed))
                                                 .toList())));

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.io.Serializable;
 import java.util.Optional;
 
@@ -24,10 +25,18 @@ public record BuildMark(String result, String source) implements Serializable {
      * @param release empty after a restart, until it has resumed
      */
     public String warning(Optional<Release> release) {
-        return "warning: " + describe() + " in this check"
-                + release.map(known -> known.failsOnUnstable()
-                                ? ", so the check fails even if you approve"
-                                : "; if you approve, the release continues")
-                        .orElse("");
+        return release.map(known -> known.failsOnUnstable()
+                        ? Message.english(
+                                "briefing.marked-fails",
+                                "warning: {0} marked the build as {1} in this check, so the check fails even if you approve",
+                                source,
+                                result)
+                        : Message.english(
+                                "briefing.marked-continues",
+                                "warning: {0} marked the build as {1} in this check; if you approve, the release continues",
+                                source,
+                                result))
+                .orElse(Message.english(
+                        "briefing.marked", "warning: {0} marked the build as {1} in this check", source, result));
     }
 }

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.runtime;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
+
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -113,19 +115,19 @@ public final class Durations {
     public static String words(Duration time) {
         if (time.compareTo(Duration.ofSeconds(10)) < 0) {
             long tenths = time.toMillis() / 100;
-            return tenths % 10 == 0 ? tenths / 10 + " s" : tenths / 10 + "." + tenths % 10 + " s";
+            return say("page.seconds", "{0} s", tenths % 10 == 0 ? tenths / 10 : tenths / 10 + "." + tenths % 10);
         }
         List<String> parts = new ArrayList<>();
-        add(parts, time.toDaysPart(), "d");
-        add(parts, time.toHoursPart(), "h");
-        add(parts, time.toMinutesPart(), "min");
-        add(parts, time.toSecondsPart(), "s");
+        add(parts, time.toDaysPart(), say("page.days", "{0} d", time.toDaysPart()));
+        add(parts, time.toHoursPart(), say("page.hours", "{0} h", time.toHoursPart()));
+        add(parts, time.toMinutesPart(), say("page.minutes", "{0} min", time.toMinutesPart()));
+        add(parts, time.toSecondsPart(), say("page.seconds", "{0} s", time.toSecondsPart()));
         return String.join(" ", parts.subList(0, Math.min(2, parts.size())));
     }
 
-    private static void add(List<String> parts, long count, String unit) {
+    private static void add(List<String> parts, long count, String text) {
         if (count > 0) {
-            parts.add(count + " " + unit);
+            parts.add(text);
         }
     }
 }

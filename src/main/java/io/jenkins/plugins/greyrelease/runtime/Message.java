@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,6 +34,9 @@ public record Message(String code, List<Message> args, String text) {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
 
+    /** Translates for the reader of the page that this thread is rendering. */
+    private static final ThreadLocal<Function<Message, String>> READER = ThreadLocal.withInitial(() -> Message::text);
+
     public Message {
         args = List.copyOf(args);
     }
@@ -47,6 +52,31 @@ public record Message(String code, List<Message> args, String text) {
                 .map(each -> each instanceof Message message ? message : plain(String.valueOf(each)))
                 .toList();
         return new Message(code, all, format(english, all));
+    }
+
+    /** The English text of a message that has to be passed on as a string. */
+    public static String english(String code, String english, Object... args) {
+        return of(code, english, args).text;
+    }
+
+    /** Creates a message and returns it {@link #shown}. */
+    public static String say(String code, String english, Object... args) {
+        return of(code, english, args).shown();
+    }
+
+    /** Renders a page. Meanwhile, {@link #shown} translates with the given function. */
+    public static String render(Function<Message, String> translation, Supplier<String> page) {
+        READER.set(translation);
+        try {
+            return page.get();
+        } finally {
+            READER.remove();
+        }
+    }
+
+    /** The text in the language of the page that is being rendered; English outside of {@link #render}. */
+    public String shown() {
+        return READER.get().apply(this);
     }
 
     /** Text without a code. */

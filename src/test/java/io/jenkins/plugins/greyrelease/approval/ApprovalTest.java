@@ -278,7 +278,10 @@ class ApprovalTest {
     @Test
     void recordsOfEarlierVersionsTellByTheirWordsWhichQuestionIsAsked() {
         Approval moved = ask(two()).vote(town.yes("alice", FIRST), town).rebound(SECOND, town.now);
-        String earlier = ApprovalJson.write(moved).replace(",\"changed\":true", "");
+        String earlier = ApprovalJson.write(moved)
+                .replace(",\"changed\":true", "")
+                .replaceAll(",\"code\":\"[^\"]*\"", "")
+                .replaceAll("\"text\":\"[^\"]*gd9-b[^\"]*\"", "\"text\":\"changed while it waited: the batch\"");
         assertThat(earlier).isNotEqualTo(ApprovalJson.write(moved));
         assertThat(ApprovalJson.read(earlier).round()).isEqualTo(moved.round()).isEqualTo(3);
     }

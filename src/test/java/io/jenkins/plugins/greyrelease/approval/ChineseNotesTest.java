@@ -29,7 +29,7 @@ class ChineseNotesTest {
     /** Parts of a sentence that have no translation stay English. */
     private void assertChinese(Approval approval) {
         assertThat(approval.notes())
-                .extracting(note -> reader.language().of(note.text()))
+                .extracting(note -> reader.language().of(note.message()))
                 .isNotEmpty()
                 .noneMatch(text -> ENGLISH.matcher(text).find());
     }

@@ -103,7 +103,7 @@ class VotesInRehearsalsTest {
         assertThat(trace.result()).isEqualTo("SUCCESS");
         assertThat(trace.approvals())
                 .flatExtracting(Approval::casts)
-                .extracting(cast -> cast.vote().words() + " (" + cast.vote().from() + ") on "
+                .extracting(cast -> cast.vote().message() + " (" + cast.vote().from() + ") on "
                         + cast.vote().ballot().batch() + cast.refused().orElse(""))
                 .containsExactly(
                         "alice said yes (rehearsal) on 1/2",

@@ -101,7 +101,7 @@ public class ApprovalsAction implements RunAction2, StaplerProxy {
 
     @Override
     public String getDisplayName() {
-        return Language.current().say("Approvals");
+        return Language.current().say("page.approvals", "Approvals");
     }
 
     @Override

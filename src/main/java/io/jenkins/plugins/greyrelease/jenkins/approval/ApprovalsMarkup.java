@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.approval;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.a;
 import static j2html.TagCreator.button;
 import static j2html.TagCreator.caption;
@@ -40,7 +41,6 @@ import java.util.regex.Pattern;
 
 /** Records of approvals as HTML for one reader, and as JSON. */
 public final class ApprovalsMarkup {
-    private static final List<String> COLUMNS = List.of("Who", "Vote", "When", "From", "Comment", "Counts");
 
     private static final Pattern ADDRESS = Pattern.compile("https?://[^\\s<>\"]+[^\\s<>\".,;:!?)]");
 
@@ -60,13 +60,13 @@ public final class ApprovalsMarkup {
 
     /** For the build page: a line for each. */
     String summary(List<Approval> approvals, String link) {
-        return reader.page(div().withClass("grey-page")
+        return reader.page(() -> div().withClass("grey-page")
                 .with(
                         ul().with(each(approvals, approval -> li(span(approval.message())
                                         .attr("translate", "no"))
                                 .withText(": ")
                                 .with(span(standing(approval))))),
-                        a("All votes").withHref(link))
+                        a(say("page.all-votes", "All votes")).withHref(link))
                 .render());
     }
 
@@ -86,10 +86,10 @@ public final class ApprovalsMarkup {
         DomContent proof = iff(
                 !crumbField.isEmpty(),
                 input().withType("hidden").withName(crumbField).withValue(crumb));
-        return reader.page(div().withClass("grey-page")
+        return reader.page(() -> div().withClass("grey-page")
                 .with(each(
                         approvals, approval -> one(approval, mayVote.test(approval), briefing.apply(approval), proof)))
-                .with(p(a("As JSON").withHref("json")))
+                .with(p(a(say("page.as-json", "As JSON")).withHref("json")))
                 .render());
     }
 
@@ -107,12 +107,12 @@ public final class ApprovalsMarkup {
                         iff(mayVote && !approval.outcome().closed(), ballot(approval, proof)),
                         iff(!approval.casts().isEmpty(), votes(approval)),
                         ul().withClass("grey-notes").with(each(approval.notes(), note -> li(reader.moment(note.at()))
-                                .withText(" " + note.text()))));
+                                .withText(" " + note.message().shown()))));
     }
 
     /** The summary for voters, as a part of another page. */
     public String summary(List<String> briefing) {
-        return reader.page(briefing(briefing).render());
+        return reader.page(() -> briefing(briefing).render());
     }
 
     /** Addresses in it are links. */
@@ -136,17 +136,17 @@ public final class ApprovalsMarkup {
                 .with(
                         proof,
                         input().withType("hidden").withName("approval").withValue(approval.id()),
-                        label("Comment")
+                        label(say("page.comment", "Comment"))
                                 .with(input().withType("text")
                                         .withName("comment")
                                         .withMaxlength(String.valueOf(Vote.LONGEST_COMMENT))
                                         .withClass("jenkins-input")),
-                        button("Approve")
+                        button(say("page.approve", "Approve"))
                                 .withType("submit")
                                 .withName("vote")
                                 .withValue("yes")
                                 .withClass("jenkins-button jenkins-button--primary"),
-                        button("Reject")
+                        button(say("page.reject", "Reject"))
                                 .withType("submit")
                                 .withName("vote")
                                 .withValue("no")
@@ -157,26 +157,39 @@ public final class ApprovalsMarkup {
         return div().withClass("grey-scroll")
                 .attr("tabindex", "0")
                 .attr("role", "region")
-                .attr("aria-label", "Votes in the order they came")
+                .attr("aria-label", say("page.votes-in-the-order-they", "Votes in the order they came"))
                 .with(table().withClass("jenkins-table")
                         .with(
-                                caption("Votes in the order they came").withClass("jenkins-visually-hidden"),
-                                thead(tr(each(COLUMNS, column -> th(column)))),
+                                caption(say("page.votes-in-the-order-they", "Votes in the order they came"))
+                                        .withClass("jenkins-visually-hidden"),
+                                thead(tr(each(
+                                        List.of(
+                                                say("page.who", "Who"),
+                                                say("page.vote", "Vote"),
+                                                say("page.when", "When"),
+                                                say("page.from", "From"),
+                                                say("page.comment", "Comment"),
+                                                say("page.counts", "Counts")),
+                                        column -> th(column)))),
                                 tbody().with(each(approval.casts(), this::row))));
     }
 
     private DomContent row(RecordedVote cast) {
         return tr(
                 td(cast.vote().person()).attr("translate", "no"),
-                td(cast.vote().yes() ? "yes" : "no"),
+                td(cast.vote().yes() ? say("page.yes", "yes") : say("page.no", "no")),
                 td(reader.moment(cast.vote().at())),
                 td(cast.vote().from()),
                 td(cast.vote().comment()).attr("translate", "no"),
-                td(cast.refused().map(why -> "no: " + why).orElse("yes")));
+                td(cast.objection()
+                        .map(why -> say("page.not-counted", "no: {0}", why))
+                        .orElse(say("page.yes", "yes"))));
     }
 
     private String standing(Approval approval) {
-        return approval.outcome().closed() ? approval.words() : "waiting, " + approval.words();
+        return approval.outcome().closed()
+                ? approval.state().shown()
+                : say("page.approval-waiting", "waiting, {0}", approval.state());
     }
 
     /** All records, oldest first; open ones with the summary for voters. */

@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.image.checkout.CommitAuthor;
 import io.jenkins.plugins.greyrelease.image.checkout.CommitHistory;
 import io.jenkins.plugins.greyrelease.jenkins.release.Production;
 import io.jenkins.plugins.greyrelease.jenkins.release.RunCommits;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalSummary.Commit;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +51,7 @@ record Duties(Map<String, String> people, List<String> unknown) {
      */
     static Duties of(Run<?, ?> run, String image, Production before, Function<String, Optional<String>> made, Who who) {
         Map<String, String> people = new LinkedHashMap<>();
-        starters(run.getCauses(), "started the run", people, who::key);
+        starters(run.getCauses(), Message.english("briefing.started-run", "started the run"), people, who::key);
         List<CommitHistory> checkouts = RunCommits.of(run);
         Authorship authors = Authorship.of(
                 new SourceHistory(
@@ -61,7 +62,8 @@ record Duties(Map<String, String> people, List<String> unknown) {
                 who::of);
         authors.users().forEach((user, what) -> people.putIfAbsent(who.key(user), what));
         for (Commit commit : Changelogs.sinceSuccess(run)) {
-            people.putIfAbsent(who.key(commit.author()), "committed " + commit.id());
+            people.putIfAbsent(
+                    who.key(commit.author()), Message.english("briefing.committed", "committed {0}", commit.id()));
         }
         return new Duties(people, authors.unknown());
     }
@@ -72,7 +74,11 @@ record Duties(Map<String, String> people, List<String> unknown) {
             if (cause instanceof Cause.UserIdCause user && user.getUserId() != null) {
                 people.putIfAbsent(key.apply(user.getUserId()), what);
             } else if (cause instanceof Cause.UpstreamCause upstream) {
-                starters(upstream.getUpstreamCauses(), "started the run that started this one", people, key);
+                starters(
+                        upstream.getUpstreamCauses(),
+                        Message.english("briefing.started-upstream", "started the run that started this one"),
+                        people,
+                        key);
             }
         }
     }

@@ -148,7 +148,7 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
     public static class DescriptorImpl extends Descriptor<BuildsEntry> {
         @Override
         public String getDisplayName() {
-            return Language.current().say("Builds");
+            return Language.current().say("page.builds", "Builds");
         }
 
         /** Whether it is a namespace. */

@@ -171,7 +171,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
 
         @Override
         public String getDisplayName() {
-            return Language.current().say("Cluster");
+            return Language.current().say("page.cluster", "Cluster");
         }
 
         /** Kubeconfig files, tokens and client certificates. */

@@ -30,7 +30,7 @@ public class CommitAuthors extends GlobalConfiguration implements PersistentDesc
 
     @Override
     public String getDisplayName() {
-        return Language.current().say("Grey Release: authors of commits");
+        return Language.current().say("page.authors-of-commits", "Grey Release: authors of commits");
     }
 
     /** The text as typed; null: none. */

@@ -11,7 +11,8 @@ public class ConfigurationMonitor extends AdministrativeMonitor {
 
     @Override
     public String getDisplayName() {
-        return Language.current().say("Grey Release: entries that are configured wrongly");
+        return Language.current()
+                .say("page.entries-that-are-configured-wrongly", "Grey Release: entries that are configured wrongly");
     }
 
     @Override

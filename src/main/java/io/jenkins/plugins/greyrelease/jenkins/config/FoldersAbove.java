@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.jenkins.config.FolderRules.Policy;
 import io.jenkins.plugins.greyrelease.jenkins.config.FolderRules.Wish;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -58,8 +59,11 @@ public final class FoldersAbove {
     public static List<String> approvers(Item job) {
         return rules(job).rules().stream()
                 .filter(rule -> !rule.says().approvers().isEmpty())
-                .map(rule -> "folder '" + rule.folder() + "' counts only votes of "
-                        + String.join(", ", rule.says().approvers()))
+                .map(rule -> Message.english(
+                        "briefing.folder",
+                        "folder '{0}' counts only votes of {1}",
+                        rule.folder(),
+                        String.join(", ", rule.says().approvers())))
                 .toList();
     }
 

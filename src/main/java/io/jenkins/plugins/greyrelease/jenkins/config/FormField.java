@@ -49,7 +49,7 @@ public final class FormField {
     }
 
     public String getLabel() {
-        return Language.current().say(parameter.label());
+        return new StepTexts(spec, Language.current()).label(parameter);
     }
 
     /** What counts if nothing is typed; or an example of what has to be typed. */
@@ -60,19 +60,12 @@ public final class FormField {
     /** Of several cases the first: the box is narrow, and the help has all of them. */
     String placeholder(Language language) {
         if (parameter.otherwise().isEmpty()) {
-            return parameter.type() == Type.BATCHES ? language.say("for example: {0}", "1, 50%, rest") : "";
+            return parameter.type() == Type.BATCHES
+                    ? language.say("page.example", "for example: {0}", "1, 50%, rest")
+                    : "";
         }
-        String[] cases = FURTHER_CASE.split(inForm(spec, parameter.otherwise(), language), 2);
+        String[] cases = FURTHER_CASE.split(new StepTexts(spec, language).otherwise(parameter), 2);
         return cases.length > 1 ? cases[0] + " …" : cases[0];
-    }
-
-    /** A text about a step. Names of parameters become the labels of their fields: the form shows no names. */
-    public static String inForm(StepSpec spec, String english, Language language) {
-        String text = language.of(english);
-        for (Parameter<?> each : spec.parameters()) {
-            text = text.replace("'" + each.name() + "'", "“" + language.say(each.label()) + "”");
-        }
-        return text;
     }
 
     /**

@@ -115,7 +115,8 @@ public final class JobDefaults extends OptionalJobProperty<Job<?, ?>> {
     public static class DescriptorImpl extends OptionalJobPropertyDescriptor {
         @Override
         public String getDisplayName() {
-            return Language.current().say("Grey Release: default arguments of steps");
+            return Language.current()
+                    .say("page.default-arguments-of-steps", "Grey Release: default arguments of steps");
         }
 
         /** The fields of the steps that it stands for. */

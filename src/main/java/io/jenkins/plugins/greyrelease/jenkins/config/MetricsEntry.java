@@ -93,7 +93,7 @@ public final class MetricsEntry implements Describable<MetricsEntry> {
 
         @Override
         public String getDisplayName() {
-            return Language.current().say("Source of metrics");
+            return Language.current().say("page.source-of-metrics", "Source of metrics");
         }
 
         /** Those of this plugin and of others. */

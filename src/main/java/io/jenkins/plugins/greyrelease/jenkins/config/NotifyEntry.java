@@ -152,7 +152,7 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
 
         @Override
         public String getDisplayName() {
-            return Language.current().say("Notification");
+            return Language.current().say("page.notification", "Notification");
         }
 
         /** Those of this plugin and of others. */

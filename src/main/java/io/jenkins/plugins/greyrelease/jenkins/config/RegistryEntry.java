@@ -110,7 +110,7 @@ public final class RegistryEntry implements Describable<RegistryEntry> {
 
         @Override
         public String getDisplayName() {
-            return Language.current().say("Registry");
+            return Language.current().say("page.registry", "Registry");
         }
 
         /** Tests whether the registry answers and accepts the credentials. Waits only for a limited time. */

@@ -100,7 +100,8 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
     public static class DescriptorImpl extends AbstractFolderPropertyDescriptor {
         @Override
         public String getDisplayName() {
-            return Language.current().say("Grey Release: restrict where jobs may release to");
+            return Language.current()
+                    .say("page.restrict-where-jobs-may-release", "Grey Release: restrict where jobs may release to");
         }
 
         /** Whether the current user may change it. */

@@ -56,7 +56,7 @@ public final class ReleaseRule implements Describable<ReleaseRule> {
     public static class DescriptorImpl extends Descriptor<ReleaseRule> {
         @Override
         public String getDisplayName() {
-            return Language.current().say("Clusters and namespaces");
+            return Language.current().say("page.clusters-and-namespaces", "Clusters and namespaces");
         }
 
         /** Whether each of them is, or selects, a cluster of the fleet. */

@@ -17,7 +17,7 @@ public class RestrictionMonitor extends AdministrativeMonitor {
 
     @Override
     public String getDisplayName() {
-        return Language.current().say("Grey Release: restrictions of folders");
+        return Language.current().say("page.restrictions-of-folders", "Grey Release: restrictions of folders");
     }
 
     @Override

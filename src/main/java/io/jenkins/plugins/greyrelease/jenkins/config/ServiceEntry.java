@@ -117,7 +117,7 @@ public final class ServiceEntry implements Describable<ServiceEntry> {
 
         @Override
         public String getDisplayName() {
-            return Language.current().say("Server");
+            return Language.current().say("page.server", "Server");
         }
 
         /** Secret texts. */

@@ -43,7 +43,7 @@ public class FailoversAction implements RunAction2 {
         List<MoveProgress> moves = steps.values().stream()
                 .flatMap(json -> MovesJson.read(json).stream())
                 .toList();
-        return moves.isEmpty() ? "" : PageReader.current().page(MovesMarkup.of(moves, run.isBuilding()));
+        return moves.isEmpty() ? "" : PageReader.current().page(() -> MovesMarkup.of(moves, run.isBuilding()));
     }
 
     @Override
@@ -64,7 +64,7 @@ public class FailoversAction implements RunAction2 {
 
     @Override
     public String getDisplayName() {
-        return Language.current().say("Failover");
+        return Language.current().say("page.failover", "Failover");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.failover;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
 import static j2html.TagCreator.iff;
@@ -20,27 +21,33 @@ import java.util.List;
 /** The moves of a run's failovers as a table, in English. */
 final class MovesMarkup {
 
-    private static final List<String> COLUMNS = List.of("App", "Source", "Target", "Pods", "State");
-
     private MovesMarkup() {}
 
     /** @param isBuilding whether the run is still in progress */
     static String of(List<MoveProgress> moves, boolean isBuilding) {
         return div().withClass("grey-page")
                 .with(
-                        p(strong("Failover")),
+                        p(strong(say("page.failover", "Failover"))),
                         div().withClass("grey-scroll")
                                 .attr("tabindex", "0")
                                 .attr("role", "region")
-                                .attr("aria-label", "Failover")
+                                .attr("aria-label", say("page.failover", "Failover"))
                                 .with(table().withClass("jenkins-table")
                                         .with(
-                                                thead(tr(each(COLUMNS, column -> th(column)
-                                                        .attr("scope", "col")))),
+                                                thead(tr(each(
+                                                        List.of(
+                                                                say("page.app", "App"),
+                                                                say("page.source", "Source"),
+                                                                say("page.target", "Target"),
+                                                                say("page.pods", "Pods"),
+                                                                say("page.state", "State")),
+                                                        column -> th(column).attr("scope", "col")))),
                                                 tbody(each(moves, move -> row(move, isBuilding))))),
                         iff(
                                 !isBuilding,
-                                p("This is the state at the end of the run. The command grey status shows the current state.")
+                                p(say(
+                                                "page.this-is-the-state-at",
+                                                "This is the state at the end of the run. The command grey status shows the current state."))
                                         .withClass("grey-muted")))
                 .render();
     }
@@ -58,13 +65,14 @@ final class MovesMarkup {
 
     private static String describe(State state) {
         return switch (state) {
-            case MOVING -> "pods are moving";
-            case FAILED_OVER -> "failed over";
-            case RETURNED -> "returned";
-            case ARRIVED -> "already in the destination";
-            case SOURCE_OFF -> "failed over; the source is off and is not scaled down yet";
-            case INCOMPLETE -> "not finished; both clusters may have pods";
-            case REJECTED -> "cannot move";
+            case MOVING -> say("page.pods-are-moving", "pods are moving");
+            case FAILED_OVER -> say("page.failed-over", "failed over");
+            case RETURNED -> say("page.returned", "returned");
+            case ARRIVED -> say("page.already-in-the-destination", "already in the destination");
+            case SOURCE_OFF ->
+                say("page.failed-over-the-source-is", "failed over; the source is off and is not scaled down yet");
+            case INCOMPLETE -> say("page.not-finished-both-clusters-may", "not finished; both clusters may have pods");
+            case REJECTED -> say("page.cannot-move", "cannot move");
         };
     }
 }

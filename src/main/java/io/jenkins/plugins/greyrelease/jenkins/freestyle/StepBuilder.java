@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.freestyle;
 import hudson.model.AbstractProject;
 import hudson.tasks.BuildStepDescriptor;
 import hudson.tasks.Builder;
+import io.jenkins.plugins.greyrelease.jenkins.config.StepTexts;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
@@ -28,7 +29,7 @@ public abstract class StepBuilder extends Builder {
         @Override
         public String getDisplayName() {
             Language language = Language.current();
-            return language.say("Grey Release: {0}", language.say(spec.title()));
+            return language.say("page.builder", "Grey Release: {0}", new StepTexts(spec, language).title());
         }
 
         @Override

@@ -34,7 +34,7 @@ public class BaseImagesPage implements RootAction, StaplerProxy {
 
     @Override
     public String getDisplayName() {
-        return Language.current().say("Base images in use");
+        return Language.current().say("page.base-images-in-use", "Base images in use");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.page;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.caption;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
@@ -34,7 +35,7 @@ final class BasesMarkup {
 
     /** The whole page, with the frame that stays when the content is updated. */
     static String page(Surveys.Look<BaseReport> look, PageReader reader) {
-        return reader.page(
+        return reader.page(() ->
                 PageBody.frame("state?html=true", look.running(), content(look)).render());
     }
 
@@ -53,7 +54,7 @@ final class BasesMarkup {
             all.put("apps", report.lines().stream().map(BasesMarkup::line).toList());
         });
         if (reader != null) {
-            all.put("html", reader.page(content(look).render()));
+            all.put("html", reader.page(() -> content(look).render()));
         }
         return PageBody.plain(all);
     }
@@ -79,17 +80,23 @@ final class BasesMarkup {
         return div().withId("grey-content")
                 .with(
                         p(progress(look)).withClass("grey-muted"),
-                        iff(!look.problem().isEmpty(), p("The list could not be made: " + look.problem())))
+                        iff(
+                                !look.problem().isEmpty(),
+                                p(say("page.list-failed", "The list could not be made: {0}", look.problem()))))
                 .with(look.report().map(BasesMarkup::report).orElse(null));
     }
 
     private static String progress(Surveys.Look<BaseReport> look) {
-        String running = "Clusters and registries are being asked.";
+        String running = say("page.clusters-and-registries-are-being", "Clusters and registries are being asked.");
         return look.at()
-                .map(at -> "As of " + at.truncatedTo(ChronoUnit.SECONDS) + "."
+                .map(at -> at.truncatedTo(ChronoUnit.SECONDS))
+                .map(at -> say("page.as-of", "As of {0}.", at) + " "
                         + (look.running()
-                                ? " " + running
-                                : " Load the page after " + FRESH.toMinutes() + " minutes for a new list."))
+                                ? running
+                                : say(
+                                        "page.reload-after",
+                                        "Load the page after {0} minutes for a new list.",
+                                        FRESH.toMinutes())))
                 .orElse(look.running() ? running : "");
     }
 
@@ -97,20 +104,29 @@ final class BasesMarkup {
         List<BaseReport.Line> lines = report.lines();
         return div(
                 report.summary().isEmpty()
-                        ? p("No Deployment runs in these clusters.")
+                        ? p(say("page.no-deployment-runs-in-these", "No Deployment runs in these clusters."))
                         : ul().with(each(report.summary(), line -> li(line))),
                 iff(
                         !lines.isEmpty(),
                         div().withClass("grey-scroll")
                                 .attr("tabindex", "0")
                                 .attr("role", "region")
-                                .attr("aria-label", "Base images of applications")
+                                .attr(
+                                        "aria-label",
+                                        say("page.base-images-of-applications", "Base images of applications"))
                                 .with(table().withClass("jenkins-table")
                                         .with(
-                                                caption("Which application stands on which base image")
+                                                caption(say(
+                                                                "page.which-application-stands-on-which",
+                                                                "Which application stands on which base image"))
                                                         .withClass("jenkins-visually-hidden"),
                                                 ClusterMarkup.head(
-                                                        "App", "Base", "Stands on", "Released", "Image", "Clusters"),
+                                                        say("page.app", "App"),
+                                                        say("page.base", "Base"),
+                                                        say("page.stands-on", "Stands on"),
+                                                        say("page.released", "Released"),
+                                                        say("page.image", "Image"),
+                                                        say("page.clusters", "Clusters")),
                                                 tbody().with(each(lines, BasesMarkup::row))))));
     }
 

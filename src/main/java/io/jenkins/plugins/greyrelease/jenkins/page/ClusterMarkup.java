@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.page;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.a;
 import static j2html.TagCreator.caption;
 import static j2html.TagCreator.div;
@@ -55,9 +56,16 @@ final class ClusterMarkup {
                         div().withClass("grey-scroll")
                                 .with(table().withClass("jenkins-table grey-clusters")
                                         .with(
-                                                caption("Clusters of the release of " + view.app())
+                                                caption(say(
+                                                                "page.clusters-of",
+                                                                "Clusters of the release of {0}",
+                                                                view.app()))
                                                         .withClass("jenkins-visually-hidden"),
-                                                head("Cluster", "Batch", "Pods", "How it stands"),
+                                                head(
+                                                        say("page.cluster", "Cluster"),
+                                                        say("page.batch", "Batch"),
+                                                        say("page.pods", "Pods"),
+                                                        say("page.how-it-stands", "How it stands")),
                                                 tbody().with(each(clusters, ClusterMarkup::row))))))
                 .with(charts());
     }
@@ -94,7 +102,8 @@ final class ClusterMarkup {
                         .attr("rx", "2")
                         .attr("class", i < cluster.batch() ? "begun" : "to-come")));
         return span(
-                iff(cluster.batches() <= SQUARES, squares), span(" " + cluster.batch() + " of " + cluster.batches()));
+                iff(cluster.batches() <= SQUARES, squares),
+                span(" " + say("page.part-of", "{0} of {1}", cluster.batch(), cluster.batches())));
     }
 
     private static ContainerTag<?> pods(ClusterPicture cluster) {
@@ -119,12 +128,17 @@ final class ClusterMarkup {
                                         (cluster.oldPods() - cluster.oldReady()) * scale,
                                         100,
                                         "area old-starting")))
-                .with(span(" " + side(cluster.newPods(), cluster.newReady()) + " new, "
-                        + side(cluster.oldPods(), cluster.oldReady()) + " old, " + cluster.desired() + " wanted"));
+                .with(span(" "
+                        + say(
+                                "page.pod-counts",
+                                "{0} new, {1} old, {2} wanted",
+                                side(cluster.newPods(), cluster.newReady()),
+                                side(cluster.oldPods(), cluster.oldReady()),
+                                cluster.desired())));
     }
 
     private static String side(int pods, int ready) {
-        return pods == ready ? Integer.toString(pods) : ready + " of " + pods;
+        return pods == ready ? Integer.toString(pods) : say("page.part-of", "{0} of {1}", ready, pods);
     }
 
     private static String sign(ClusterPicture cluster) {
@@ -202,6 +216,8 @@ final class ClusterMarkup {
                 .filter(mark -> mark.concerns(cluster.cluster()))
                 .toList();
         return new Chart(axis, end, view.recording().samplesOf(cluster.cluster()), marks)
-                .figure("grey-" + view.id() + "-" + index, view.app() + " in " + cluster.cluster());
+                .figure(
+                        "grey-" + view.id() + "-" + index,
+                        say("page.app-in", "{0} in {1}", view.app(), cluster.cluster()));
     }
 }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.page;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.caption;
 import static j2html.TagCreator.details;
 import static j2html.TagCreator.div;
@@ -49,13 +50,18 @@ final class EventMarkup {
                 details()
                         .withClass("grey-events")
                         .attr("open", "")
-                        .with(summary("Events (" + marks.size() + ")"), table(marks.subList(0, newest)))
+                        .with(
+                                summary(say("page.events", "Events ({0})", marks.size())),
+                                table(marks.subList(0, newest)))
                         .with(iff(
                                 newest < marks.size(),
                                 details()
                                         .withClass("grey-events")
                                         .with(
-                                                summary("Older events (" + (marks.size() - newest) + ")"),
+                                                summary(say(
+                                                        "page.older-events",
+                                                        "Older events ({0})",
+                                                        marks.size() - newest)),
                                                 table(marks.subList(newest, marks.size()))))));
     }
 
@@ -63,13 +69,19 @@ final class EventMarkup {
         return div().withClass("grey-scroll")
                 .attr("tabindex", "0")
                 .attr("role", "region")
-                .attr("aria-label", "Events of the release of " + view.app())
+                .attr("aria-label", say("page.events-of", "Events of the release of {0}", view.app()))
                 .with(TagCreator.table()
                         .withClass("jenkins-table")
                         .with(
-                                caption("Batches, checks and trouble, the newest first")
+                                caption(say(
+                                                "page.batches-checks-and-trouble-the",
+                                                "Batches, checks and trouble, the newest first"))
                                         .withClass("jenkins-visually-hidden"),
-                                ClusterMarkup.head("Time", "After", "Cluster", "What"),
+                                ClusterMarkup.head(
+                                        say("page.time", "Time"),
+                                        say("page.after", "After"),
+                                        say("page.cluster", "Cluster"),
+                                        say("page.what", "What")),
                                 tbody().with(each(marks, this::row))));
     }
 
@@ -79,7 +91,9 @@ final class EventMarkup {
                         td(time(CLOCK.withZone(zone).format(at)).attr("datetime", at.toString()))
                                 .attr("role", "rowheader"),
                         td(Durations.clock(mark.at())),
-                        mark.cluster() == null ? td("all") : td(mark.cluster()).attr("translate", "no"),
-                        td(MarkLanes.badge(mark)).withText(" " + mark.kind().title() + ": " + mark.text()));
+                        mark.cluster() == null
+                                ? td(say("page.all-clusters", "all"))
+                                : td(mark.cluster()).attr("translate", "no"),
+                        td(MarkLanes.badge(mark)).withText(" " + mark.describe()));
     }
 }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.page;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.a;
 import static j2html.TagCreator.caption;
 import static j2html.TagCreator.code;
@@ -43,26 +44,28 @@ final class FleetMarkup {
     /** The whole page, with the frame that stays when the content is updated. */
     String page(Surveys.Look<FleetLook> look) {
         return reader.page(
-                PageBody.frame("state", look.running(), content(look)).render());
+                () -> PageBody.frame("state", look.running(), content(look)).render());
     }
 
     /** The content alone. */
     String html(Surveys.Look<FleetLook> look) {
-        return reader.page(content(look).render());
+        return reader.page(() -> content(look).render());
     }
 
     private ContainerTag<?> content(Surveys.Look<FleetLook> look) {
         return div().withId("grey-content")
                 .with(
                         p(progress(look)).withClass("grey-muted"),
-                        iff(!look.problem().isEmpty(), p("The list could not be made: " + look.problem())))
+                        iff(
+                                !look.problem().isEmpty(),
+                                p(say("page.list-failed", "The list could not be made: {0}", look.problem()))))
                 .with(look.report().map(this::report).orElse(List.of()));
     }
 
     private static String progress(Surveys.Look<FleetLook> look) {
-        String running = "The clusters are being asked.";
+        String running = say("page.the-clusters-are-being-asked", "The clusters are being asked.");
         return look.at()
-                .map(at -> "As of " + at + "." + (look.running() ? " " + running : ""))
+                .map(at -> say("page.as-of", "As of {0}.", at) + (look.running() ? " " + running : ""))
                 .orElse(look.running() ? running : "");
     }
 
@@ -70,28 +73,41 @@ final class FleetMarkup {
         List<PastRelease> newest =
                 look.releases().subList(0, Math.min(MOST, look.releases().size()));
         return List.of(
-                div(each(look.errors().entrySet(), error -> p(error.getKey() + " is missing: " + error.getValue())
+                div(each(look.errors().entrySet(), error -> p(say(
+                                "page.cluster-missing", "{0} is missing: {1}", error.getKey(), error.getValue()))
                         .withClass("grey-stale"))),
                 section(
-                        h2("Versions in service"),
-                        iff(look.versions().isEmpty(), p("The clusters have no such app.")),
+                        h2(say("page.versions-in-service", "Versions in service")),
+                        iff(
+                                look.versions().isEmpty(),
+                                p(say("page.the-clusters-have-no-such", "The clusters have no such app."))),
                         iff(
                                 !look.versions().isEmpty(),
                                 scrolled(
-                                        "Which version runs in which cluster",
-                                        List.of("App", "Version", "Clusters"),
+                                        say("page.which-version-runs-in-which", "Which version runs in which cluster"),
+                                        List.of(
+                                                say("page.app", "App"),
+                                                say("page.version", "Version"),
+                                                say("page.clusters", "Clusters")),
                                         look.versions().stream()
                                                 .<ContainerTag<?>>flatMap(app ->
                                                         app.versions().stream().map(one -> version(app, one)))
                                                 .toList()))),
                 section(
-                        h2("History"),
-                        iff(newest.isEmpty(), p("The clusters keep no release.")),
+                        h2(say("page.history", "History")),
+                        iff(
+                                newest.isEmpty(),
+                                p(say("page.the-clusters-keep-no-release", "The clusters keep no release."))),
                         iff(
                                 !newest.isEmpty(),
                                 scrolled(
-                                        "Releases, the newest first",
-                                        List.of("Time", "App", "Version", "Clusters", "End"),
+                                        say("page.releases-the-newest-first", "Releases, the newest first"),
+                                        List.of(
+                                                say("page.time", "Time"),
+                                                say("page.app", "App"),
+                                                say("page.version", "Version"),
+                                                say("page.clusters", "Clusters"),
+                                                say("page.end-text", "End")),
                                         newest.stream()
                                                 .<ContainerTag<?>>map(this::release)
                                                 .toList()))),
@@ -100,10 +116,14 @@ final class FleetMarkup {
 
     private ContainerTag<?> deeds(List<AppDeed> deeds) {
         return section(
-                h2("Outside of releases"),
+                h2(say("page.outside-of-releases", "Outside of releases")),
                 scrolled(
-                        "What else was done to apps, the newest first",
-                        List.of("Time", "App", "Cluster", "What"),
+                        say("page.what-else-was-done-to", "What else was done to apps, the newest first"),
+                        List.of(
+                                say("page.time", "Time"),
+                                say("page.app", "App"),
+                                say("page.cluster", "Cluster"),
+                                say("page.what", "What")),
                         deeds.stream()
                                 .limit(MOST)
                                 .<ContainerTag<?>>map(this::deed)
@@ -115,7 +135,7 @@ final class FleetMarkup {
                 began(done.deed().at(), done.deed().by()),
                 td(done.key().words()).attr("role", "rowheader").attr("translate", "no"),
                 td(done.cluster()).attr("translate", "no"),
-                td(done.deed().text()));
+                td(done.deed().message().shown()));
     }
 
     private static ContainerTag<?> scrolled(String title, List<String> columns, List<ContainerTag<?>> rows) {
@@ -136,11 +156,16 @@ final class FleetMarkup {
                 td(code(String.join(", ", version.images())))
                         .with(iff(
                                 app.drifts(),
-                                span(" differs from cluster to cluster").withClass("grey-muted"))),
+                                span(" "
+                                                + say(
+                                                        "page.differs-from-cluster-to-cluster",
+                                                        "differs from cluster to cluster"))
+                                        .withClass("grey-muted"))),
                 td(span(String.join(", ", version.clusters())).attr("translate", "no"))
                         .with(iff(
                                 !version.releasing().isEmpty(),
-                                span(" a release is under way").withClass("grey-muted"))));
+                                span(" " + say("page.a-release-is-under-way", "a release is under way"))
+                                        .withClass("grey-muted"))));
     }
 
     private ContainerTag<?> release(PastRelease release) {
@@ -154,13 +179,15 @@ final class FleetMarkup {
                                         code(" " + what.config()).attr("translate", "no")))
                                 .with(iff(
                                         what.back(),
-                                        span(" an earlier version, brought back")
+                                        span(" " + say("status.version-restored", "an earlier version, brought back"))
                                                 .withClass("grey-muted"))))
-                        .orElse(span("not known"))),
+                        .orElse(span(say("page.not-known", "not known")))),
                 td().with(clusters(release)),
-                td(release.end().map(FleetMarkup::end).orElse("under way, or not known"))
+                td(release.end()
+                                .map(FleetMarkup::end)
+                                .orElse(say("page.under-way-or-not-known", "under way, or not known")))
                         .with(release.deeds().stream()
-                                .map(deed -> div(deed.text()).withClass("grey-muted"))));
+                                .map(deed -> div(deed.message().shown()).withClass("grey-muted"))));
     }
 
     /** When it began and who asked for it: a link to the run, if it was one. */
@@ -182,22 +209,32 @@ final class FleetMarkup {
                 .forEach((cluster, stage) -> names.merge(stage, cluster, (all, next) -> all + ", " + next));
         return names.entrySet().stream()
                 .<ContainerTag<?>>map(each -> div(
-                        span(words(each.getKey()) + ": "), span(each.getValue()).attr("translate", "no")))
+                        span(say("page.stage", "{0}:", words(each.getKey())) + " "),
+                        span(each.getValue()).attr("translate", "no")))
                 .toList();
     }
 
     private static String words(Stage stage) {
         return switch (stage) {
-            case TO_COME -> "not begun";
-            case UNDER_WAY -> "under way";
-            case NEW -> "new version";
-            case OLD -> "old version";
-            case UNSEEN -> "not known";
+            case TO_COME -> say("page.not-begun", "not begun");
+            case UNDER_WAY -> say("page.under-way", "under way");
+            case NEW -> say("page.new-version", "new version");
+            case OLD -> say("page.old-version", "old version");
+            case UNSEEN -> say("page.not-known", "not known");
         };
     }
 
     private static String end(PastRelease.End end) {
-        String outcome = end.outcome().replace('-', ' ');
-        return end.reason().isEmpty() ? outcome : outcome + ": " + end.reason();
+        String outcome =
+                switch (end.outcome()) {
+                    case "released" -> say("page.outcome.released", "released");
+                    case "partly" -> say("page.outcome.partly", "partly");
+                    case "rolled-back" -> say("page.outcome.rolled-back", "rolled back");
+                    case "superseded" -> say("page.outcome.superseded", "superseded");
+                    case "refused" -> say("page.outcome.refused", "refused");
+                    case "open" -> say("page.outcome.open", "open");
+                    default -> end.outcome().replace('-', ' ');
+                };
+        return end.reason().isEmpty() ? outcome : say("page.end", "{0}: {1}", outcome, end.message());
     }
 }

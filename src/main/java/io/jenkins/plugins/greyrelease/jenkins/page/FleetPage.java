@@ -39,7 +39,7 @@ public class FleetPage implements RootAction, StaplerProxy {
 
     @Override
     public String getDisplayName() {
-        return Language.current().say("Versions and history");
+        return Language.current().say("page.versions-and-history", "Versions and history");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.page;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.a;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.div;
@@ -47,14 +48,21 @@ final class GlanceMarkup {
 
     private static String progress(List<ClusterPicture> clusters) {
         long done = clusters.stream().filter(each -> each.part() == Part.NEW).count();
-        return clusters.isEmpty() ? "" : done + " of " + clusters.size() + " clusters run the new version";
+        return clusters.isEmpty()
+                ? ""
+                : say("page.clusters-done", "{0} of {1} clusters run the new version", done, clusters.size());
     }
 
     private static ContainerTag<?> waits(Approval approval) {
-        String votes = approval.outcome() instanceof ApprovalOutcome.Open now ? now.yes() + " of " + now.quorum() : "";
+        String votes = approval.outcome() instanceof ApprovalOutcome.Open now
+                ? say("page.part-of", "{0} of {1}", now.yes(), now.quorum())
+                : "";
         List<String> who = approval.rules().approvers();
         return div().with(
-                        span(who.isEmpty() ? "waits for an approval" : "waits for the approval of "),
+                        span(
+                                who.isEmpty()
+                                        ? say("page.waits-for-an-approval", "waits for an approval")
+                                        : say("page.waits-for-the-approval-of", "waits for the approval of") + " "),
                         span(String.join(", ", who)).attr("translate", "no"),
                         span(" (" + votes + "): "),
                         span(approval.message()).attr("translate", "no"));

@@ -36,7 +36,7 @@ public class JobFleetPage implements Action, StaplerProxy {
 
     @Override
     public String getDisplayName() {
-        return Language.current().say("Versions and history");
+        return Language.current().say("page.versions-and-history", "Versions and history");
     }
 
     @Override

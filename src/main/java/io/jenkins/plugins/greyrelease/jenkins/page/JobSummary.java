@@ -31,7 +31,7 @@ public class JobSummary implements Action {
 
     @Override
     public String getDisplayName() {
-        return Language.current().say("Versions in service");
+        return Language.current().say("page.versions-in-service", "Versions in service");
     }
 
     @Override
@@ -53,7 +53,7 @@ public class JobSummary implements Action {
             return "";
         }
         PageReader reader = PageReader.current();
-        return reader.page(div().withClass("grey-page")
+        return reader.page(() -> div().withClass("grey-page")
                         .with(each(underWay(job), JobSummary::glance))
                         .render())
                 + VersionsMarkup.of(JobLedger.read(job.getRootDir()), job.getFullName(), reader);

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.page;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.a;
 import static j2html.TagCreator.div;
 import static j2html.TagCreator.each;
@@ -15,6 +16,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
 import io.jenkins.plugins.greyrelease.picture.Svg;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import j2html.tags.ContainerTag;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,22 +34,7 @@ import java.util.TreeMap;
  * @param none the text if there is no release
  */
 record PageBody(
-        List<ReleaseView> releases, List<PageLink> questions, List<PageLink> elsewhere, boolean mayCome, String none) {
-    /** What the page's script says. */
-    private static final Map<String, String> SCRIPT = new TreeMap<>(
-            Map.of(
-                    "gone",
-                    "This page is not kept up to date any more: you are not logged in, or the run is gone. Load it again.",
-                    "old",
-                    "Jenkins does not answer; what you see may be old. Trying again.",
-                    "done",
-                    "Done.",
-                    "refused",
-                    "Jenkins refused it: HTTP",
-                    "forbidden",
-                    "You may not do that.",
-                    "unknown",
-                    "Jenkins does not answer. Whether it was done is not known: look at the page when it is up to date again."));
+        List<ReleaseView> releases, List<PageLink> questions, List<PageLink> elsewhere, boolean mayCome, Message none) {
 
     PageBody {
         releases = List.copyOf(releases);
@@ -62,9 +49,9 @@ record PageBody(
 
     /** The whole page, with the frame that stays when the content is updated. */
     String page(Viewer viewer) {
-        return viewer.reader()
-                .page(frame("state?html=true" + (viewer.everything() ? "&charts=all" : ""), live(), content(viewer))
-                        .render());
+        return viewer.reader().page(() -> frame(
+                        "state?html=true" + (viewer.everything() ? "&charts=all" : ""), live(), content(viewer))
+                .render());
     }
 
     /**
@@ -88,18 +75,52 @@ record PageBody(
                         p().withClass("grey-stale").withId("grey-stale").attr("hidden", ""),
                         div().withId("grey-words")
                                 .attr("hidden", "")
-                                .with(each(SCRIPT.entrySet(), each -> span(each.getValue())
+                                .with(each(scriptTexts().entrySet(), each -> span(each.getValue())
                                         .attr("data-word", each.getKey()))),
                         content);
+    }
+
+    /** What the page's script says. */
+    private static Map<String, String> scriptTexts() {
+        return new TreeMap<>(
+                Map.of(
+                        "gone",
+                        say(
+                                "page.this-page-is-not-kept",
+                                "This page is not kept up to date any more: you are not logged in, or the run is gone. Load it again."),
+                        "old",
+                        say(
+                                "page.jenkins-does-not-answer-what",
+                                "Jenkins does not answer; what you see may be old. Trying again."),
+                        "done",
+                        say("page.done", "Done."),
+                        "refused",
+                        say("page.jenkins-refused-it-http", "Jenkins refused it: HTTP"),
+                        "forbidden",
+                        say("page.you-may-not-do-that", "You may not do that."),
+                        "unknown",
+                        say(
+                                "page.jenkins-does-not-answer-whether",
+                                "Jenkins does not answer. Whether it was done is not known: look at the page when it is up to date again.")));
     }
 
     private ContainerTag<?> content(Viewer viewer) {
         return div().withId("grey-content")
                 .with(
-                        iff(!questions.isEmpty(), list("grey-questions", "Waiting for an answer", questions)),
-                        iff(releases.isEmpty(), p(none).withClass("grey-muted")))
+                        iff(
+                                !questions.isEmpty(),
+                                list(
+                                        "grey-questions",
+                                        say("page.waiting-for-an-answer", "Waiting for an answer"),
+                                        questions)),
+                        iff(releases.isEmpty(), p(none.shown()).withClass("grey-muted")))
                 .with(each(releases, release -> ReleaseMarkup.of(release, viewer)))
-                .with(iff(!elsewhere.isEmpty(), list("grey-elsewhere", "Under way in their runs", elsewhere)));
+                .with(iff(
+                        !elsewhere.isEmpty(),
+                        list(
+                                "grey-elsewhere",
+                                say("page.under-way-in-their-runs", "Under way in their runs"),
+                                elsewhere)));
     }
 
     private static ContainerTag<?> list(String id, String title, List<PageLink> pointers) {
@@ -121,7 +142,7 @@ record PageBody(
         all.put("questions", questions);
         all.put("releases", releases.stream().map(PageBody::release).toList());
         if (viewer != null) {
-            all.put("html", viewer.reader().page(content(viewer).render()));
+            all.put("html", viewer.reader().page(() -> content(viewer).render()));
         }
         return plain(all);
     }

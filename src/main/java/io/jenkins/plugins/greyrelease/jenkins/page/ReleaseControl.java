@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.page;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
+
 import io.jenkins.plugins.greyrelease.release.Release.Command;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +58,7 @@ record ReleaseControl(Command command, String label, String question, boolean de
 
     private static void resume(List<ReleaseControl> all, ReleaseView view) {
         if (view.stuck()) {
-            all.add(new ReleaseControl(Command.RESUME, "Try again", "", false));
+            all.add(new ReleaseControl(Command.RESUME, say("page.try-again", "Try again"), "", false));
         }
     }
 
@@ -73,40 +75,49 @@ record ReleaseControl(Command command, String label, String question, boolean de
      */
     static ReleaseControl of(Command command, String app, List<String> checksLeft) {
         return switch (command) {
-            case PAUSE -> new ReleaseControl(command, "Pause", "", false);
-            case RESUME -> new ReleaseControl(command, "Resume", "", false);
+            case PAUSE -> new ReleaseControl(command, say("page.pause", "Pause"), "", false);
+            case RESUME -> new ReleaseControl(command, say("page.resume", "Resume"), "", false);
             case PROMOTE_NOW ->
                 new ReleaseControl(
                         command,
-                        "Promote now",
-                        "Promote " + app + " now? All clusters go to the new version without further batches, checks"
-                                + " and approvals."
-                                + (checksLeft.isEmpty()
-                                        ? ""
-                                        : " Left unchecked: " + String.join("; ", checksLeft) + "."),
+                        say("page.promote-now", "Promote now"),
+                        checksLeft.isEmpty()
+                                ? say(
+                                        "page.promote-question",
+                                        "Promote {0} now? All clusters go to the new version without further batches, checks and approvals.",
+                                        app)
+                                : say(
+                                        "page.promote-unchecked-question",
+                                        "Promote {0} now? All clusters go to the new version without further batches, checks and approvals. Left unchecked: {1}.",
+                                        app,
+                                        String.join("; ", checksLeft)),
                         false);
             case NEXT ->
                 new ReleaseControl(
                         command,
-                        "Next batch",
-                        "Go on with the next batch of " + app
-                                + " without waiting for the check and the approval of this"
-                                + " one? The batches after it are checked as agreed.",
+                        say("page.next-batch", "Next batch"),
+                        say(
+                                "page.next-question",
+                                "Go on with the next batch of {0} without waiting for the check and the approval of this one? The batches after it are checked as agreed.",
+                                app),
                         false);
             case ROLL_BACK_NOW ->
                 new ReleaseControl(
                         command,
-                        "Roll back now",
-                        "Roll back " + app
-                                + " now? Every cluster that this release has changed rolls back to the version"
-                                + " before.",
+                        say("page.roll-back-now", "Roll back now"),
+                        say(
+                                "page.roll-back-question",
+                                "Roll back {0} now? Every cluster that this release has changed rolls back to the version before.",
+                                app),
                         true);
             case ABORT ->
                 new ReleaseControl(
                         command,
-                        "Abort",
-                        "Abort the release of " + app + "? What follows is what its onAbort says; unless it says"
-                                + " otherwise, every cluster rolls back.",
+                        say("page.abort", "Abort"),
+                        say(
+                                "page.abort-question",
+                                "Abort the release of {0}? What follows is what its onAbort says; unless it says otherwise, every cluster rolls back.",
+                                app),
                         true);
         };
     }

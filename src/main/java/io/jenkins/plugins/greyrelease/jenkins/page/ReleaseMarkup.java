@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.page;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.code;
 import static j2html.TagCreator.dd;
 import static j2html.TagCreator.div;
@@ -40,7 +41,7 @@ final class ReleaseMarkup {
                 .withClass("grey-release")
                 .withId(id)
                 .attr("aria-labelledby", id + "-title")
-                .attr("data-headline", view.app() + ": " + headline())
+                .attr("data-headline", headline())
                 .with(
                         h2().withId(id + "-title")
                                 .attr("tabindex", "-1")
@@ -58,7 +59,9 @@ final class ReleaseMarkup {
     }
 
     private String headline() {
-        return view.title() + (view.words().isEmpty() ? "" : ". " + view.words());
+        return view.words().isEmpty()
+                ? say("page.headline-short", "{0}: {1}", view.app(), view.title())
+                : say("page.headline", "{0}: {1}. {2}", view.app(), view.title(), view.words());
     }
 
     private ContainerTag<?> state() {
@@ -75,7 +78,7 @@ final class ReleaseMarkup {
                 form().withClass("grey-controls")
                         .withMethod("post")
                         .withAction("command")
-                        .attr("aria-label", "Steer the release of " + view.name())
+                        .attr("aria-label", say("page.steer", "Steer the release of {0}", view.name()))
                         .with(
                                 input().withType("hidden").withName("release").withValue(view.id()),
                                 iff(
@@ -106,15 +109,19 @@ final class ReleaseMarkup {
                 .with(
                         iff(
                                 !view.picture().image().isEmpty(),
-                                fact("Version", code(view.picture().image()))),
-                        fact("Namespace", code(view.picture().namespace())),
-                        fact("Step", code(view.step())),
-                        iff(view.run() != null, fact("Run", run())),
-                        fact("Began", viewer.reader().moment(view.begun())),
+                                fact(
+                                        say("page.version", "Version"),
+                                        code(view.picture().image()))),
+                        fact(
+                                say("page.namespace", "Namespace"),
+                                code(view.picture().namespace())),
+                        fact(say("page.step", "Step"), code(view.step())),
+                        iff(view.run() != null, fact(say("page.run", "Run"), run())),
+                        fact(say("page.began", "Began"), viewer.reader().moment(view.begun())),
                         iff(
                                 !view.live() && !view.recording().length().isZero(),
                                 fact(
-                                        "Took",
+                                        say("page.took", "Took"),
                                         span(Durations.words(view.recording().length())))));
     }
 

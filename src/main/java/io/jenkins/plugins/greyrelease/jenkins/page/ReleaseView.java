@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.page;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
+
 import io.jenkins.plugins.greyrelease.picture.ReleaseTimeline;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterPicture;
@@ -63,8 +65,12 @@ record ReleaseView(
         int more = clusters.size() - SHOWN;
         return clusters.isEmpty()
                 ? app
-                : app + " in " + clusters.stream().limit(SHOWN).collect(Collectors.joining(", "))
-                        + (more > 0 ? " and " + more + " more" : "");
+                : say(
+                                "page.app-in",
+                                "{0} in {1}",
+                                app,
+                                clusters.stream().limit(SHOWN).collect(Collectors.joining(", ")))
+                        + (more > 0 ? " " + say("page.more-clusters", "and {0} more", more) : "");
     }
 
     /** What the release does now; ended if it has, whatever the last picture says. */
@@ -80,11 +86,11 @@ record ReleaseView(
     /** The state in a word or two. */
     String title() {
         return switch (course()) {
-            case PREFLIGHT -> "Preflight";
-            case FORWARD -> stuck() ? "Waiting" : "Under way";
-            case PAUSED -> "Paused";
-            case PROMOTING -> "Being promoted";
-            case BACK -> "Rolling back";
+            case PREFLIGHT -> say("page.preflight", "Preflight");
+            case FORWARD -> stuck() ? say("page.waiting", "Waiting") : say("page.under-way-text", "Under way");
+            case PAUSED -> say("page.paused", "Paused");
+            case PROMOTING -> say("page.being-promoted", "Being promoted");
+            case BACK -> say("page.rolling-back", "Rolling back");
             case ENDED -> ended();
         };
     }
@@ -92,14 +98,16 @@ record ReleaseView(
     private String ended() {
         return outcome.map(end -> switch (end.status()) {
                     case SUCCESS ->
-                        ReleaseRun.UNCHANGED.equals(end.result().get("outcome")) ? "Nothing changed" : "Released";
-                    case UNSTABLE -> "Released in part";
-                    case FAILURE -> "Rolled back";
-                    case ABORTED -> "Stopped";
-                    case REFUSED -> "Refused";
-                    case OPEN -> "Left open";
+                        ReleaseRun.UNCHANGED.equals(end.result().get("outcome"))
+                                ? say("page.nothing-changed", "Nothing changed")
+                                : say("page.released", "Released");
+                    case UNSTABLE -> say("page.released-in-part", "Released in part");
+                    case FAILURE -> say("page.rolled-back", "Rolled back");
+                    case ABORTED -> say("page.stopped", "Stopped");
+                    case REFUSED -> say("page.refused", "Refused");
+                    case OPEN -> say("page.left-open", "Left open");
                 })
-                .orElse("Ended");
+                .orElse(say("page.ended", "Ended"));
     }
 
     /** Details of the state in whole sentences; empty if the title says all. */

@@ -79,7 +79,7 @@ public abstract class ReleasesPage implements StaplerProxy {
                 .filter(this::mayControl)
                 .map(managed -> Confirmation.of(
                         managed.id(),
-                        ReleaseControl.of(
+                        () -> ReleaseControl.of(
                                 ReleaseControl.command(request.getParameter("command")),
                                 ReleaseView.name(managed.app(), managed.clusters()),
                                 ReleaseViews.checksLeft(managed)),

@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.jenkins.config.GreyPermissions;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.release.ManagedRelease;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.Optional;
 import jenkins.model.Jenkins;
@@ -29,7 +30,7 @@ public class ReleasesWithoutRun extends ReleasesPage implements RootAction {
 
     @Override
     public String getDisplayName() {
-        return Language.current().say("Releases without a run");
+        return Language.current().say("page.releases-without-a-run", "Releases without a run");
     }
 
     @Override
@@ -57,7 +58,7 @@ public class ReleasesWithoutRun extends ReleasesPage implements RootAction {
                         .map(each -> RunNames.page(each.app(), each.runId()))
                         .toList(),
                 true,
-                "Every release that is under way has a run that waits for it.");
+                Message.of("page.no-orphan", "Every release that is under way has a run that waits for it."));
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
 import io.jenkins.plugins.greyrelease.jenkins.release.ManagedRelease;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 
 /** "Grey release" on a run: the present state or the history of its releases. */
@@ -34,7 +35,7 @@ public class RunPage extends ReleasesPage implements Action {
 
     @Override
     public String getDisplayName() {
-        return Language.current().say("Grey release");
+        return Language.current().say("page.grey-release", "Grey release");
     }
 
     @Override
@@ -48,13 +49,11 @@ public class RunPage extends ReleasesPage implements Action {
             return "";
         }
         List<Approval> approvals = ApprovalsAction.kept(run);
-        return PageReader.current()
-                .page(div().withClass("grey-page")
-                        .with(each(
-                                managedReleases(),
-                                release ->
-                                        GlanceMarkup.of(ReleaseViews.of(release, null), getUrlName() + "/", approvals)))
-                        .render());
+        return PageReader.current().page(() -> div().withClass("grey-page")
+                .with(each(
+                        managedReleases(),
+                        release -> GlanceMarkup.of(ReleaseViews.of(release, null), getUrlName() + "/", approvals)))
+                .render());
     }
 
     @Override
@@ -69,7 +68,7 @@ public class RunPage extends ReleasesPage implements Action {
                 run.getParent().hasPermission(GreyPermissions.APPROVE) ? PendingInputs.of(run) : List.of(),
                 List.of(),
                 run.isBuilding(),
-                "This run has not released anything.");
+                Message.of("page.no-release", "This run has not released anything."));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.page;
 
+import static io.jenkins.plugins.greyrelease.runtime.Message.say;
 import static j2html.TagCreator.a;
 import static j2html.TagCreator.caption;
 import static j2html.TagCreator.code;
@@ -33,20 +34,28 @@ final class VersionsMarkup {
         if (versions.places().isEmpty()) {
             return "";
         }
-        return reader.page(section()
+        return reader.page(() -> section()
                 .withClass("grey-page grey-versions")
                 .attr("aria-labelledby", "grey-versions-title")
                 .with(
-                        h2("Versions in service").withId("grey-versions-title"),
-                        p("As the last releases of this job left them. ")
+                        h2(say("page.versions-in-service", "Versions in service"))
+                                .withId("grey-versions-title"),
+                        p(say("page.as-the-last-releases-of", "As the last releases of this job left them.") + " ")
                                 .withClass("grey-muted")
-                                .with(a("Ask the clusters").withHref("grey-fleet/")),
+                                .with(a(say("page.ask-the-clusters", "Ask the clusters"))
+                                        .withHref("grey-fleet/")),
                         div().withClass("grey-scroll")
                                 .with(table().withClass("jenkins-table")
                                         .with(
-                                                caption("As this job's releases left them")
+                                                caption(say(
+                                                                "page.as-this-job-releases-left",
+                                                                "As this job's releases left them"))
                                                         .withClass("jenkins-visually-hidden"),
-                                                ClusterMarkup.head("App", "Cluster", "Version", "Last release"),
+                                                ClusterMarkup.head(
+                                                        say("page.app", "App"),
+                                                        say("page.cluster", "Cluster"),
+                                                        say("page.version", "Version"),
+                                                        say("page.last-release", "Last release")),
                                                 tbody().with(each(versions.places(), place -> row(place, job))))))
                 .render());
     }
@@ -55,7 +64,10 @@ final class VersionsMarkup {
         return tr().with(
                         td(place.app()).attr("role", "rowheader").attr("translate", "no"),
                         td(place.cluster() + ", " + place.namespace()).attr("translate", "no"),
-                        td().with(place.image().isEmpty() ? span("not known") : code(place.image()))
+                        td().with(
+                                        place.image().isEmpty()
+                                                ? span(say("page.not-known", "not known"))
+                                                : code(place.image()))
                                 .with(span(place.remark().isEmpty() ? "" : " " + place.remark())
                                         .withClass("grey-muted")),
                         td(last(place, job)));

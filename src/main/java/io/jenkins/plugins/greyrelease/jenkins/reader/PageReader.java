@@ -3,11 +3,13 @@ package io.jenkins.plugins.greyrelease.jenkins.reader;
 import static j2html.TagCreator.time;
 
 import io.jenkins.plugins.greyrelease.runtime.LocalTimes;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import j2html.tags.ContainerTag;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Who reads a page. */
 public record PageReader(Language language, ZoneId zone) {
@@ -19,13 +21,16 @@ public record PageReader(Language language, ZoneId zone) {
     /**
      * The page for this reader: in the reader's language, with times by the reader's clock.
      *
-     * @param html in English; names and what people have typed stand in {@code <code>} or in elements with
-     *     {@code translate="no"}
+     * @param html renders the page, with {@link Message#say} for its texts; names and what people have typed stand in
+     *     {@code <code>} or in elements with {@code translate="no"}
      */
-    public String page(String html) {
+    public String page(Supplier<String> html) {
         // many rows of a table say the same
+        Map<Message, String> messages = new HashMap<>();
         Map<String, String> known = new HashMap<>();
-        return PageTranslation.of(html, text -> known.computeIfAbsent(text, this::text));
+        return PageTranslation.of(
+                Message.render(message -> messages.computeIfAbsent(message, language::of), html),
+                text -> known.computeIfAbsent(text, this::text));
     }
 
     private String text(String english) {

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates the texts of a page, so that whatever makes parts of it needs to know one language only. Leaves names and
+ * Applies a function to the texts of a page, for local times and for stored texts that have no code. Leaves names and
  * what people have typed alone: they stand in {@code <code>} or in an element with {@code translate="no"}.
  */
 final class PageTranslation {

@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.picture.TimelineRecorder;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
@@ -223,7 +224,10 @@ public final class ManagedRelease {
             }
         }
         if (by != null) {
-            end(new StepOutcome(Status.ABORTED, "stopped by " + by + " before anything was changed", Map.of()));
+            end(new StepOutcome(
+                    Status.ABORTED,
+                    Message.english("status.stopped-early", "stopped by {0} before anything was changed", by),
+                    Map.of()));
             return;
         }
         save();

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -106,19 +107,31 @@ public record VersionsInService(List<Place> places, List<String> released) {
         return switch (text(cluster.get("ended"))) {
             case "new" ->
                 ended.isRollback()
-                        ? with(fresh, text(result.get("image")), "an earlier version, brought back", List.of())
+                        ? with(
+                                fresh,
+                                text(result.get("image")),
+                                Message.english("status.version-restored", "an earlier version, brought back"),
+                                List.of())
                         : with(fresh, text(result.get("image")), "", joined(made, revisions));
             case "old" ->
                 with(
                         fresh,
                         old,
-                        "release " + release + " was rolled back" + (old.isEmpty() ? ": as before it" : ""),
+                        old.isEmpty()
+                                ? Message.english(
+                                        "status.version-as-before",
+                                        "release {0} was rolled back: as before it",
+                                        release)
+                                : Message.english("status.version-rolled-back", "release {0} was rolled back", release),
                         made);
             case "paused", "unreachable" ->
                 with(
                         fresh,
                         old,
-                        "release " + release + " was left open here: part of the pods may be of another version",
+                        Message.english(
+                                "status.version-open",
+                                "release {0} was left open here: part of the pods may be of another version",
+                                release),
                         made);
             default -> this;
         };

@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
 import io.jenkins.plugins.greyrelease.release.BuildMark;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepTask;
@@ -223,7 +224,8 @@ final class ErrandExecution extends StepExecution {
                     this::briefed);
             answer.whenComplete((said, broken) -> {
                 if (answer.isCancelled()) {
-                    Computer.threadPoolForRemoting.execute(() -> approval.withdraw("the step was stopped"));
+                    Computer.threadPoolForRemoting.execute(
+                            () -> approval.withdraw(Message.english("briefing.step-stopped", "the step was stopped")));
                 }
             });
             return approval;

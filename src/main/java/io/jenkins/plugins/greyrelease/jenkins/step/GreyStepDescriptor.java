@@ -7,6 +7,7 @@ import hudson.model.Run;
 import hudson.model.TaskListener;
 import hudson.util.FormValidation;
 import io.jenkins.plugins.greyrelease.jenkins.config.FormField;
+import io.jenkins.plugins.greyrelease.jenkins.config.StepTexts;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import net.sf.json.JSONObject;
 import org.jenkinsci.plugins.structs.describable.CustomDescribableModel;
@@ -61,7 +63,7 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
 
     @Override
     public final String getDisplayName() {
-        String title = Language.current().say(spec.title());
+        String title = new StepTexts(spec, Language.current()).title();
         return Character.toUpperCase(title.charAt(0)) + title.substring(1);
     }
 
@@ -122,14 +124,15 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
     @Override
     public final void doHelp(StaplerRequest2 request, StaplerResponse2 response) throws IOException, ServletException {
         String name = request.getRestOfPath().replaceFirst("^/", "");
+        StepTexts texts = new StepTexts(spec, Language.current());
+        Optional<Parameter<?>> parameter = spec.parameters().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst();
         String english = name.isEmpty()
                 ? spec.help()
-                : spec.parameters().stream()
-                        .filter(parameter -> parameter.name().equals(name))
-                        .map(Parameter::helpWithDefault)
-                        .findFirst()
-                        .orElse("");
-        String shown = FormField.inForm(spec, english, Language.current());
+                : parameter.map(Parameter::helpWithDefault).orElse("");
+        String shown =
+                name.isEmpty() ? texts.help() : parameter.map(texts::help).orElse("");
         if (shown.equals(english)) {
             super.doHelp(request, response);
             return;

@@ -15,6 +15,7 @@ import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
 import io.jenkins.plugins.greyrelease.release.Release;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalHost;
@@ -114,7 +115,7 @@ final class JenkinsApprovalHost implements ApprovalHost {
         lines.addAll(FoldersAbove.approvers(run.getParent()));
         String page = StepTasks.ref(run).url();
         if (release.isPresent() && !page.isEmpty()) {
-            lines.add("the whole release: " + page + "grey-release/");
+            lines.add(Message.english("briefing.release-link", "the whole release:") + " " + page + "grey-release/");
         }
         return lines;
     }

@@ -68,10 +68,13 @@ public final class VoteField extends TextParameterDefinition {
     public String getDescription() {
         Language language = Language.current();
         String label = comment == Comment.REQUIRED
-                ? language.say("Your comment: without one an approval does not count")
-                : language.say("Your comment, if you have one");
+                ? language.say(
+                        "page.your-comment-without-one-an", "Your comment: without one an approval does not count")
+                : language.say("page.your-comment-if-you-have", "Your comment, if you have one");
         return VoteOrigin.current().equals(VoteOrigin.BLUE_OCEAN)
-                ? label + ". " + language.say("To say no with a comment, vote on the run's page Approvals")
+                ? label + ". "
+                        + language.say(
+                                "page.to-say-no-with-a", "To say no with a comment, vote on the run's page Approvals")
                 : label;
     }
 

@@ -4,6 +4,7 @@ import hudson.model.ChoiceParameterDefinition;
 import hudson.model.ParameterDefinition;
 import io.jenkins.plugins.greyrelease.jenkins.approval.VoteOrigin;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs.Comment;
 import io.jenkins.plugins.greyrelease.step.approval.VoteRequest;
 import java.util.ArrayList;
@@ -66,8 +67,8 @@ final class VoteInput extends InputStep {
                 : Language.ENGLISH;
     }
 
-    private String words(String button) {
-        return place() == Place.LOG ? button : language().say(button);
+    private String words(Message button) {
+        return place() == Place.LOG ? button.text() : language().of(button);
     }
 
     @Override
@@ -83,12 +84,12 @@ final class VoteInput extends InputStep {
 
     @Override
     public String getOk() {
-        return words("Approve");
+        return words(Message.of("page.approve", "Approve"));
     }
 
     @Override
     public String getCancel() {
-        return words("Reject");
+        return words(Message.of("page.reject", "Reject"));
     }
 
     /** The fields to show; whoever sends an answer may still send the vote as a field. */

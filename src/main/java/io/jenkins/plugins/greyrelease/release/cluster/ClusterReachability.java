@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.release.cluster;
 
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
@@ -149,9 +150,11 @@ public final class ClusterReachability {
     }
 
     private String silence(Duration length) {
-        return "does not answer since " + length.toSeconds() + " s (" + problem
-                + "). The release waits here and goes on by itself when the cluster answers again; roll"
-                + " back to return the other clusters to the old version now";
+        return Message.english(
+                "status.unreachable",
+                "does not answer since {0} s ({1}). The release waits here and goes on by itself when the cluster answers again; roll back to return the other clusters to the old version now",
+                length.toSeconds(),
+                problem);
     }
 
     private String standstill(Duration length) {

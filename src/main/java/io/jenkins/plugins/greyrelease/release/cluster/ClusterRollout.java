@@ -21,6 +21,7 @@ import io.jenkins.plugins.greyrelease.release.template.ConfigReferences;
 import io.jenkins.plugins.greyrelease.release.traffic.Track;
 import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -302,7 +303,9 @@ public final class ClusterRollout {
         if (!other.isEmpty() && epoch == 0) {
             return "waiting until " + other + ", who drives the app's release, is seen to be gone";
         }
-        return goal instanceof RolloutGoal.Hold ? "not its turn" : "taking its lease";
+        return goal instanceof RolloutGoal.Hold
+                ? Message.english("status.not-started", "not its turn")
+                : "taking its lease";
     }
 
     /** Whether this process has acquired the app's Lease in this cluster and has not released it. */

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The only reader of English sentences. Formats 1 and 2 stored some facts only as text; this class derives the fields
+ * Reads facts out of English sentences. Formats 1 and 2 stored some facts only as text; this class derives the fields
  * that are written today. The sentences are those of the earlier versions: never reword them.
  */
 public final class StoredSentences {

@@ -36,7 +36,7 @@ public final class LockDecision {
 
     private static RolloutAction free(RolloutView view) {
         if (view.goal() instanceof RolloutGoal.Hold) {
-            return new Wait("its turn", Duration.ZERO);
+            return new Wait(Message.english("status.turn", "its turn"), Duration.ZERO);
         }
         Optional<RolloutAction> ended = ended(view);
         if (ended.isPresent()) {
@@ -76,7 +76,15 @@ public final class LockDecision {
                                         + " again: its autoscaler is still frozen")
                         : new Reached(
                                 End.OLD,
-                                view.terms().app() + " runs the " + view.terms().version(false) + " version"));
+                                view.terms().revert()
+                                        ? Message.of(
+                                                "event.runs-new",
+                                                "{0} runs the new version",
+                                                view.terms().app())
+                                        : Message.of(
+                                                "event.runs-old",
+                                                "{0} runs the old version",
+                                                view.terms().app())));
     }
 
     /** Whether the workload has the template that the release leads to. */
@@ -115,7 +123,7 @@ public final class LockDecision {
             return new Reached(End.OLD, view.terms().app() + " was not touched by this release");
         }
         return view.goal() instanceof RolloutGoal.Hold
-                ? new Wait("its turn", Duration.ZERO)
+                ? new Wait(Message.english("status.turn", "its turn"), Duration.ZERO)
                 : new Stop(
                         Stop.LOCKED,
                         view.kind().named(view.terms().app()) + " is in release " + holder

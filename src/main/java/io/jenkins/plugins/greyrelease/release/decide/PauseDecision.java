@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -55,7 +56,7 @@ final class PauseDecision {
         }
         return view.goal() instanceof RolloutGoal.Reserve
                 ? new Reached(RolloutAction.End.RESERVED, view.terms().app() + " is locked, it comes next")
-                : new Wait("its turn", Duration.ZERO);
+                : new Wait(Message.english("status.turn", "its turn"), Duration.ZERO);
     }
 
     /**

@@ -28,8 +28,8 @@ import io.jenkins.plugins.greyrelease.release.preflight.TemplateChanges;
 import io.jenkins.plugins.greyrelease.release.state.ExcludedCluster;
 import io.jenkins.plugins.greyrelease.release.state.PauseReason;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
-import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.SerialExecutor;
 import java.util.Collection;
 import java.util.HashSet;
@@ -266,7 +266,8 @@ final class ReleaseLifecycle implements Release {
         @Override
         public void begin(ReleaseStart.Result.Open open, IfBusyChoice choice) {
             if (early.stopped() && !open.attached()) {
-                refuse("stopped by " + early.by() + " before anything was changed");
+                refuse(Message.english(
+                        "status.stopped-early", "stopped by {0} before anything was changed", early.by()));
             } else if (!id.isEmpty() && !open.release().equals(id) && !over(open)) {
                 ended(Outcome.OPEN, "release " + id + " is not under way any more: somebody else has ended it");
             } else {

@@ -15,6 +15,7 @@ import io.jenkins.plugins.greyrelease.release.remote.SupersededRelease;
 import io.jenkins.plugins.greyrelease.release.state.ExcludedCluster;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.SerialExecutor;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -185,7 +186,8 @@ final class ReleaseOpener {
     private void again(ReleaseStart.Result.Unanswered unanswered, IfBusyChoice choice) {
         String problems = String.join("; ", unanswered.problems());
         if (early.stopped() && !unanswered.underWay()) {
-            door.refuse("stopped by " + early.by() + " before anything was changed");
+            door.refuse(
+                    Message.english("status.stopped-early", "stopped by {0} before anything was changed", early.by()));
             return;
         }
         if (!unanswered.underWay() && ++opened >= MOST_OPENINGS) {

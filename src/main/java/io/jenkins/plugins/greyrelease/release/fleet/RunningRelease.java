@@ -20,6 +20,7 @@ import io.jenkins.plugins.greyrelease.release.decide.FleetState.Intent;
 import io.jenkins.plugins.greyrelease.release.decide.RemainingChecks;
 import io.jenkins.plugins.greyrelease.release.preflight.ProcessContext;
 import io.jenkins.plugins.greyrelease.release.preflight.ReleaseStart;
+import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,9 +91,19 @@ final class RunningRelease {
     /** Publishes the plan and takes the first step. */
     void begin() {
         boolean on = open.attached();
-        String what = (on ? "goes on with release " : "begins release ") + release + " of " + spec.app() + ": ";
+        Message plan = PlanBinding.describe(ReleaseReports.plan(tracker.state(), rollouts.values()));
         parts.publisher()
-                .say(on ? Kind.ATTACHED : Kind.STARTED, what + ReleaseReports.plan(tracker.state(), rollouts.values()));
+                .say(
+                        on ? Kind.ATTACHED : Kind.STARTED,
+                        on
+                                ? Message.of(
+                                        "event.attached",
+                                        "goes on with release {0} of {1}: {2}",
+                                        release,
+                                        spec.app(),
+                                        plan)
+                                : Message.of(
+                                        "event.started", "begins release {0} of {1}: {2}", release, spec.app(), plan));
         rollouts.values().forEach(ClusterRollout::warn);
         tracker.begin(open.back());
         silent.begin(parts.publisher());
@@ -244,7 +255,8 @@ final class RunningRelease {
         public void reachable() {
             thenStep(() -> {
                 tracker.trouble(cluster, "");
-                parts.publisher().say(Kind.REACHABLE, cluster, 0, "answers again; goes on");
+                parts.publisher()
+                        .say(Kind.REACHABLE, cluster, 0, Message.of("event.reachable", "answers again; goes on"));
                 answering(true);
                 records.whoeverWentOnWithout(cluster, why -> over(why, Outcome.OPEN));
             });

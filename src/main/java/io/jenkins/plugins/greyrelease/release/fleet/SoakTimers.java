@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.decide.FleetActions.Action;
 import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +58,11 @@ final class SoakTimers {
                 .execute(() -> end(soak)))));
         String rest = progress.soakEnd().isPresent() ? "the remaining " + Durations.brief(left) + " of " : "";
         parts.publisher()
-                .say(Kind.SOAKING, cluster, 0, "watches it at full size for " + rest + Durations.brief(length));
+                .say(
+                        Kind.SOAKING,
+                        cluster,
+                        0,
+                        Message.of("event.soak", "watches it at full size for {0}", rest + Durations.brief(length)));
         return true;
     }
 

@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress;
 import io.jenkins.plugins.greyrelease.release.decide.RolloutProgress.Stage;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodCounts;
 import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,17 +28,28 @@ final class StatusReports {
 
     /** A release that has changed nothing yet, or never did. */
     static ReleaseStatus before(ReleaseSpec spec, Course course, String state) {
-        String change = PlanBinding.change(spec.change());
+        Message change = PlanBinding.describe(PlanBinding.change(spec.change()));
         return new ReleaseStatus(
                 "",
                 spec.app(),
                 spec.namespace(),
-                change.replaceFirst("^image ", ""),
+                (change.args().isEmpty() ? change : change.arg(0)).text(),
                 course,
                 state,
                 spec.clusters().stream()
                         .map(cluster -> new ClusterPicture(
-                                cluster, 0, 0, 0, 0, 0, 0, 0, Part.NOT_BEGUN, "not begun", false, null))
+                                cluster,
+                                0,
+                                0,
+                                0,
+                                0,
+                                0,
+                                0,
+                                0,
+                                Part.NOT_BEGUN,
+                                Message.english("status.not-begun", "not begun"),
+                                false,
+                                null))
                         .toList());
     }
 
@@ -66,10 +78,10 @@ final class StatusReports {
     static ReleaseStatus ended(ReleaseStatus last, ReleaseResult result) {
         String how =
                 switch (result.outcome()) {
-                    case RELEASED -> "released";
+                    case RELEASED -> Message.english("status.released", "released");
                     case PARTLY -> "released in part of the clusters";
-                    case ROLLED_BACK -> "rolled back";
-                    case SUPERSEDED -> "superseded";
+                    case ROLLED_BACK -> Message.english("status.rolled-back", "rolled back");
+                    case SUPERSEDED -> Message.english("status.superseded", "superseded");
                     case REFUSED -> "refused, nothing was changed";
                     case OPEN -> "left open";
                 };
@@ -128,7 +140,7 @@ final class StatusReports {
                 .filter(wave -> wave.targets().stream().anyMatch(target -> begun(state, target.cluster())))
                 .map(wave -> wave(state, wave))
                 .collect(Collectors.joining("; "));
-        return waves.isEmpty() ? "under way" : waves;
+        return waves.isEmpty() ? Message.english("status.in-progress", "under way") : waves;
     }
 
     private static boolean begun(FleetState state, String cluster) {
@@ -141,8 +153,19 @@ final class StatusReports {
                 .allMatch(target -> state.standing(target.cluster()).reached() >= wave.batch());
         List<String> clusters =
                 wave.targets().stream().map(Wave.Target::cluster).toList();
-        return (there ? "check of batch " : "batch ") + wave.batch() + " of " + wave.batches() + " in "
-                + String.join(", ", clusters);
+        return there
+                ? Message.english(
+                        "status.check",
+                        "check of batch {0} of {1} in {2}",
+                        wave.batch(),
+                        wave.batches(),
+                        String.join(", ", clusters))
+                : Message.english(
+                        "status.batch",
+                        "batch {0} of {1} in {2}",
+                        wave.batch(),
+                        wave.batches(),
+                        String.join(", ", clusters));
     }
 
     private static ClusterPicture cluster(FleetTracker tracker, FleetState state, ClusterRollout rollout, int batches) {
@@ -195,11 +218,15 @@ final class StatusReports {
 
     private static String title(RolloutProgress standing, Part part, boolean already) {
         return switch (part) {
-            case NOT_BEGUN -> "not its turn";
-            case UNDER_WAY -> standing.stage() == Stage.PROMOTING ? "to the new version" : "under way";
-            case NEW -> already ? "ran the new version already" : "runs the new version";
+            case NOT_BEGUN -> Message.english("status.not-started", "not its turn");
+            case UNDER_WAY ->
+                standing.stage() == Stage.PROMOTING
+                        ? "to the new version"
+                        : Message.english("status.in-progress", "under way");
+            case NEW ->
+                already ? "ran the new version already" : Message.english("status.runs-new", "runs the new version");
             case GOING_BACK -> "rolls back";
-            case OLD -> "runs the old version again";
+            case OLD -> Message.english("status.runs-old", "runs the old version again");
         };
     }
 

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.release.ImageChange;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -102,14 +103,20 @@ public final class ImageChanges {
         Stream<String> elsewhere = all(after)
                 .filter(each -> changes(old, each))
                 .filter(each -> !PodImages.path(old.get(each.getName())).equals(PodImages.path(each.getImage())))
-                .map(each -> "another repository than the one that runs: " + words(after, each) + " has "
-                        + PodImages.repository(old.get(each.getName())) + " and gets "
-                        + PodImages.repository(each.getImage()));
+                .map(each -> Message.english(
+                        "briefing.other-repository",
+                        "another repository than the one that runs: {0} has {1} and gets {2}",
+                        words(after, each),
+                        PodImages.repository(old.get(each.getName())),
+                        PodImages.repository(each.getImage())));
         Stream<String> untagged = all(after)
                 .filter(each -> changes(old, each))
                 .filter(each -> isNamed(old.get(each.getName())) && !isNamed(each.getImage()))
-                .map(each -> "no tag: " + words(after, each) + " gets " + each.getImage()
-                        + ", which is whatever 'latest' is when a pod starts");
+                .map(each -> Message.english(
+                        "briefing.no-tag",
+                        "no tag: {0} gets {1}, which is whatever 'latest' is when a pod starts",
+                        words(after, each),
+                        each.getImage()));
         return Stream.concat(elsewhere, untagged).toList();
     }
 
@@ -151,6 +158,8 @@ public final class ImageChanges {
     private static String words(PodTemplateSpec template, Container container) {
         boolean init = PodImages.inits(template.getSpec())
                 .anyMatch(each -> each.getName().equals(container.getName()));
-        return (init ? "init container " : "container ") + container.getName();
+        return init
+                ? "init container " + container.getName()
+                : Message.english("briefing.container", "container {0}", container.getName());
     }
 }

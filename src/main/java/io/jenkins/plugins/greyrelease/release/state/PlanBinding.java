@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.release.Configuration;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.Change;
 import io.jenkins.plugins.greyrelease.release.RollbackTarget;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +16,10 @@ import java.util.stream.Stream;
  * again.
  */
 public final class PlanBinding {
+
+    /** Part of plan hashes: never change it. */
+    private static final String IMAGE = "image ";
+
     private PlanBinding() {}
 
     public static PlanRequest of(ReleaseSpec spec) {
@@ -73,7 +78,7 @@ public final class PlanBinding {
     /** The new version in a few words; a manifest by the hash of its template. */
     public static String change(Change change) {
         if (change instanceof Change.Image image) {
-            return "image " + image.container().map(c -> c + "=").orElse("") + image.image();
+            return IMAGE + image.container().map(c -> c + "=").orElse("") + image.image();
         }
         if (change instanceof Change.Manifest manifest) {
             return manifest(TemplateHash.of(manifest.template()));
@@ -106,5 +111,12 @@ public final class PlanBinding {
 
     private static String manifest(String hash) {
         return "manifest " + hash;
+    }
+
+    /** A text that starts with {@link #change}, as a message. */
+    public static Message describe(String change) {
+        return change.startsWith(IMAGE)
+                ? Message.of("event.image", "image {0}", change.substring(IMAGE.length()))
+                : Message.plain(change);
     }
 }

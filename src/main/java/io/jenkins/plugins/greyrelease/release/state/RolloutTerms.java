@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.release.FailurePolicy;
 import io.jenkins.plugins.greyrelease.release.PodLimits;
 import io.jenkins.plugins.greyrelease.release.Timing;
 import io.jenkins.plugins.greyrelease.release.TrafficPolicy;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 
 /**
@@ -67,7 +68,7 @@ public record RolloutTerms(
      * @param wanted whether it is the one with {@link #template}
      */
     public String version(boolean wanted) {
-        return wanted == revert ? "old" : "new";
+        return wanted == revert ? Message.english("status.old", "old") : Message.english("status.new", "new");
     }
 
     /** Name of the canary Deployment. */

@@ -39,7 +39,7 @@ public final class ApprovalNotes {
     public static ApprovalNote note(Approval approval, List<Approval.Note> news) {
         VoteSubject ballot = approval.ballot();
         Message message = news.stream()
-                .map(note -> Message.plain(note.text()))
+                .map(Approval.Note::message)
                 .reduce((first, next) -> Message.of("list", "{0}; {1}", first, next))
                 .orElseGet(() -> request(approval));
         String outcome =

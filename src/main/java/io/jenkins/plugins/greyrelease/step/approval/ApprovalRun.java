@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.approval.ApprovalOutcome;
 import io.jenkins.plugins.greyrelease.approval.Vote;
 import io.jenkins.plugins.greyrelease.approval.VoteSubject;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -59,7 +60,7 @@ public final class ApprovalRun {
             host.log(ApprovalText.begins(now, args));
             // the clusters know then whom the release waits for
             host.kept(now, List.of());
-            host.warning().ifPresent(new Elsewhere()::note);
+            host.warning().map(Message::plain).ifPresent(new Elsewhere()::note);
         }
         now.deadline().ifPresent(this::look);
         args.reminders().ifPresent(this::remindAfter);
@@ -144,10 +145,8 @@ public final class ApprovalRun {
         }
 
         @Override
-        public void note(String text) {
-            advance(approval -> approval.outcome().closed()
-                            || approval.notes().stream()
-                                    .anyMatch(note -> note.text().equals(text))
+        public void note(Message text) {
+            advance(approval -> approval.outcome().closed() || approval.hasNote(text)
                     ? approval
                     : approval.noted(host.scheduler().now(), text));
         }

@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterPicture;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Part;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -86,11 +87,14 @@ public final class ApprovalSummary {
         clusters.forEach(each -> rest.merge(each.part(), 1, Integer::sum));
         shown.forEach(each -> rest.merge(each.part(), -1, Integer::sum));
         if (shown.size() < clusters.size()) {
-            lines.add("and " + (clusters.size() - shown.size()) + " more clusters: "
-                    + rest.entrySet().stream()
+            lines.add(Message.english(
+                    "briefing.more-clusters",
+                    "and {0} more clusters: {1}",
+                    clusters.size() - shown.size(),
+                    rest.entrySet().stream()
                             .filter(each -> each.getValue() > 0)
                             .map(each -> each.getValue() + " " + words(each.getKey()))
-                            .collect(Collectors.joining(", ")));
+                            .collect(Collectors.joining(", "))));
         }
         return lines;
     }
@@ -110,8 +114,15 @@ public final class ApprovalSummary {
     }
 
     private static String standing(ClusterPicture cluster) {
-        return cluster.cluster() + ": batch " + cluster.batch() + "/" + cluster.batches() + ", " + cluster.newReady()
-                + " of " + cluster.desired() + " pods are new and ready; " + cluster.standing();
+        return Message.english(
+                "briefing.cluster",
+                "{0}: batch {1}/{2}, {3} of {4} pods are new and ready; {5}",
+                cluster.cluster(),
+                cluster.batch(),
+                cluster.batches(),
+                cluster.newReady(),
+                cluster.desired(),
+                cluster.standing());
     }
 
     /** How the batch to approve went, the last check before it, and all warnings since the release began. */
@@ -120,8 +131,16 @@ public final class ApprovalSummary {
         List<String> lines = new ArrayList<>();
         for (String cluster : clusters.subList(0, Math.min(MOST_CLUSTERS, clusters.size()))) {
             last(soFar, Kind.BATCH_REACHED, Optional.of(cluster))
-                    .map(event -> "batch " + event.batch() + " in " + cluster + ": " + bounded(event.text())
-                            + after(soFar, Kind.BATCH_STARTED, event))
+                    .map(event -> after(
+                            soFar,
+                            Kind.BATCH_STARTED,
+                            event,
+                            Message.english(
+                                    "briefing.batch",
+                                    "batch {0} in {1}: {2}",
+                                    event.batch(),
+                                    cluster,
+                                    bounded(event.text()))))
                     .ifPresent(lines::add);
         }
         if (clusters.size() > MOST_CLUSTERS) {
@@ -132,8 +151,15 @@ public final class ApprovalSummary {
                 .reduce((before, next) -> next)
                 .map(event -> event.kind() == Kind.UNCHECKED
                         ? event.cluster().orElse("") + ": " + event.text()
-                        : "the last check: batch " + event.batch() + " in "
-                                + event.cluster().orElse("") + " passed" + after(soFar, Kind.BATCH_REACHED, event))
+                        : after(
+                                soFar,
+                                Kind.BATCH_REACHED,
+                                event,
+                                Message.english(
+                                        "briefing.last-check",
+                                        "the last check: batch {0} in {1} passed",
+                                        event.batch(),
+                                        event.cluster().orElse(""))))
                 .ifPresent(lines::add);
         List<ReleaseEvent> warnings = soFar.stream()
                 .filter(event -> event.kind() == Kind.WARNING
@@ -142,7 +168,11 @@ public final class ApprovalSummary {
                 .toList();
         warnings.stream()
                 .skip(Math.max(0, warnings.size() - MOST_WARNINGS))
-                .map(event -> "warned of, in " + event.cluster().orElse("") + ": " + bounded(event.text()))
+                .map(event -> Message.english(
+                        "briefing.warning",
+                        "warned of, in {0}: {1}",
+                        event.cluster().orElse(""),
+                        bounded(event.text())))
                 .forEach(lines::add);
         return lines;
     }
@@ -155,7 +185,7 @@ public final class ApprovalSummary {
     }
 
     /** How long the batch took since the event {@code begin}; empty if unknown. */
-    private static String after(List<ReleaseEvent> soFar, Kind begin, ReleaseEvent end) {
+    private static String after(List<ReleaseEvent> soFar, Kind begin, ReleaseEvent end, String line) {
         return soFar.stream()
                 .filter(event -> event.kind() == begin
                         && event.cluster().equals(end.cluster())
@@ -164,8 +194,8 @@ public final class ApprovalSummary {
                 .reduce((before, next) -> next)
                 .map(event -> Duration.ofSeconds(
                         Duration.between(event.at(), end.at()).toSeconds()))
-                .map(took -> " (after " + Durations.shown(took) + ")")
-                .orElse("");
+                .map(took -> Message.english("briefing.took", "{0} (after {1})", line, Durations.shown(took)))
+                .orElse(line);
     }
 
     private static String bounded(String text) {
@@ -174,7 +204,7 @@ public final class ApprovalSummary {
 
     /** The changes in the pod template. */
     static List<String> changes(List<String> changes) {
-        return first("new in the pods:", changes, MOST_CHANGES);
+        return first(Message.english("briefing.changes", "new in the pods:"), changes, MOST_CHANGES);
     }
 
     private static List<String> first(String title, List<String> changes, int most) {
@@ -184,7 +214,7 @@ public final class ApprovalSummary {
             changes.stream().limit(most).forEach(change -> lines.add("  " + change));
         }
         if (changes.size() > most) {
-            lines.add("  and " + (changes.size() - most) + " more");
+            lines.add("  " + Message.english("briefing.more", "and {0} more", changes.size() - most));
         }
         return lines;
     }
@@ -196,14 +226,23 @@ public final class ApprovalSummary {
         }
         List<String> lines = new ArrayList<>();
         String authors = commits.stream().map(Commit::author).distinct().collect(Collectors.joining(", "));
-        lines.add((commits.size() == 1 ? "1 commit" : commits.size() + " commits")
-                + " since the last run that succeeded, by " + bounded(authors) + ":");
+        lines.add(
+                commits.size() == 1
+                        ? Message.english(
+                                "briefing.commit",
+                                "1 commit since the last run that succeeded, by {0}:",
+                                bounded(authors))
+                        : Message.english(
+                                "briefing.commits",
+                                "{0} commits since the last run that succeeded, by {1}:",
+                                commits.size(),
+                                bounded(authors)));
         commits.stream()
                 .limit(MOST_COMMITS)
                 .forEach(commit ->
                         lines.add("  " + commit.id() + " " + commit.author() + ": " + bounded(commit.message())));
         if (commits.size() > MOST_COMMITS) {
-            lines.add("  and " + (commits.size() - MOST_COMMITS) + " more");
+            lines.add("  " + Message.english("briefing.more", "and {0} more", commits.size() - MOST_COMMITS));
         }
         return lines;
     }

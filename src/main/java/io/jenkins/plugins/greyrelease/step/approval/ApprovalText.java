@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.approval.RecordedVote;
 import io.jenkins.plugins.greyrelease.approval.Vote;
 import io.jenkins.plugins.greyrelease.approval.VoteSubject;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +39,18 @@ final class ApprovalText {
 
     /** The question to voters, in one line. */
     static String question(Approval approval) {
-        return lines(approval).get(0) + number(approval);
+        String line = lines(approval).get(0);
+        if (approval.outcome() instanceof ApprovalOutcome.Open open) {
+            if (open.enough()) {
+                return Message.english(
+                        "briefing.question-window", "{0} (enough said yes; it waits for the release window)", line);
+            }
+            return open.quorum() == 1
+                    ? line
+                    : Message.english(
+                            "briefing.question-vote", "{0} (vote {1} of {2})", line, open.yes() + 1, open.quorum());
+        }
+        return line;
     }
 
     private static List<String> lines(Approval approval) {
@@ -54,18 +66,12 @@ final class ApprovalText {
         }
         lines.addAll(briefing);
         args.ticket()
-                .ifPresent(ticket -> lines.add(
-                        "or, when its comment shows " + approval.code() + ", in the ticket: " + ticket.how()));
+                .ifPresent(ticket -> lines.add(Message.english(
+                        "briefing.ticket",
+                        "or, when its comment shows {0}, in the ticket: {1}",
+                        approval.code(),
+                        ticket.how())));
         return lines;
-    }
-
-    private static String number(Approval approval) {
-        if (approval.outcome() instanceof ApprovalOutcome.Open open) {
-            return open.enough()
-                    ? " (enough said yes; it waits for the release window)"
-                    : open.quorum() == 1 ? "" : " (vote " + (open.yes() + 1) + " of " + open.quorum() + ")";
-        }
-        return "";
     }
 
     /** A line for those who have not voted. */

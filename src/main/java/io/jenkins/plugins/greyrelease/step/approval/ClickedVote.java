@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.approval.ApproverDirectory;
 import io.jenkins.plugins.greyrelease.approval.Vote;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.NotifySpec;
 import io.jenkins.plugins.greyrelease.notify.chat.SlackClick;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -49,17 +50,30 @@ public final class ClickedVote {
         Approval asked = taker.approval();
         String person = accounts.getOrDefault(click.user(), "");
         String who = new Account(click.user(), "", click.name()).words();
-        String words = who + " said " + (click.yes() ? "yes" : "no") + " in Slack, which does not count: ";
+        Message words = click.yes()
+                ? Message.of("approval.slack-yes", "{0} said yes in Slack", who)
+                : Message.of("approval.slack-no", "{0} said no in Slack", who);
         Optional<String> known =
                 person.isEmpty() ? Optional.empty() : people.known(new Account(person, "", click.name()));
         if (!asked.code().equals(click.target().ballot().code())) {
-            taker.note(words + "the question has changed since; vote on the newest message");
+            taker.note(Approval.notCounted(
+                    words,
+                    Message.of(
+                            "approval.slack-outdated", "the question has changed since; vote on the newest message")));
         } else if (person.isEmpty()) {
-            taker.note(words + "it is not known who that is here; 'accounts' of the notification can say it, as "
-                    + click.user() + "=…");
+            taker.note(Approval.notCounted(
+                    words,
+                    Message.of(
+                            "approval.slack-unmapped",
+                            "it is not known who that is here; 'accounts' of the notification can say it, as {0}",
+                            click.user() + "=…")));
         } else if (known.isEmpty()) {
-            taker.note(
-                    words + "'accounts' of the notification says that this is " + person + ", whom nobody knows here");
+            taker.note(Approval.notCounted(
+                    words,
+                    Message.of(
+                            "approval.slack-unknown",
+                            "'accounts' of the notification says that this is {0}, whom nobody knows here",
+                            person)));
         } else {
             taker.vote(new Vote(known.get(), click.yes(), now, "", "Slack, click " + click.id(), asked.ballot()));
         }

@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.approval.Vote;
 import io.jenkins.plugins.greyrelease.jira.JiraUser;
 import io.jenkins.plugins.greyrelease.jira.TicketHistory;
 import io.jenkins.plugins.greyrelease.jira.TicketHistory.StatusChange;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
 import java.time.Instant;
 import java.util.List;
@@ -59,8 +60,8 @@ public record TicketVotes(String issue, List<String> approved, List<String> decl
                     .findFirst();
             if (!change.at().isAfter(look.since())) {
                 if (i == changes.size() - 1) {
-                    taker.note(words(change) + " on " + change.at() + ", before it showed "
-                            + look.asked().code() + ": that does not count; who wants to vote there moves it again");
+                    taker.note(Message.plain(words(change) + " on " + change.at() + ", before it showed "
+                            + look.asked().code() + ": that does not count; who wants to vote there moves it again"));
                 }
             } else if (yes && away.isPresent()) {
                 taker.takenBack(
@@ -75,7 +76,8 @@ public record TicketVotes(String issue, List<String> approved, List<String> decl
 
     private void vote(StatusChange change, boolean yes, Look look, VoteSource.Taker taker, ApproverDirectory people) {
         if (change.by().id().equals(look.own().id())) {
-            taker.note(words(change) + ", which does not count: it is the account that this run uses");
+            taker.note(Approval.notCounted(
+                    words(change), Message.of("approval.ticket-own-account", "it is the account that this run uses")));
             return;
         }
         Optional<String> person = people.known(here(change.by(), look.accounts()));
@@ -85,9 +87,12 @@ public record TicketVotes(String issue, List<String> approved, List<String> decl
                 .findFirst();
         if (person.isEmpty()) {
             if (counted.isEmpty()) {
-                taker.note(words(change)
-                        + ", which does not count: it is not known who that is here; 'accounts' of jira can"
-                        + " say it, as " + key(change.by()) + "=… (" + ExternalServices.WHERE + ")");
+                taker.note(Approval.notCounted(
+                        words(change),
+                        Message.of(
+                                "approval.ticket-unmapped",
+                                "it is not known who that is here; 'accounts' of jira can say it, as {0}",
+                                key(change.by()) + "=… (" + ExternalServices.WHERE + ")")));
             }
             return;
         }
@@ -115,9 +120,14 @@ public record TicketVotes(String issue, List<String> approved, List<String> decl
         return user.name().isEmpty() ? user.id() : user.name();
     }
 
-    private String words(StatusChange change) {
-        return account(change.by()).words() + " moved " + issue + " to '" + change.to() + "' (change " + change.id()
-                + ")";
+    private Message words(StatusChange change) {
+        return Message.of(
+                "approval.ticket-moved",
+                "{0} moved {1} to '{2}' (change {3})",
+                account(change.by()).words(),
+                issue,
+                change.to(),
+                change.id());
     }
 
     private String from(StatusChange change) {

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.step.approval;
 import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.approval.Vote;
 import io.jenkins.plugins.greyrelease.approval.VoteSubject;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Instant;
 
 /** A place outside the run where people vote, such as a change ticket. */
@@ -36,6 +37,6 @@ public interface VoteSource {
         void takenBack(String from, String why);
 
         /** Adds a line to the record and the log, once. */
-        void note(String text);
+        void note(Message text);
     }
 }

@@ -21,7 +21,7 @@ class FormFieldTest {
                 .isEqualTo("that of “Folder for the artifact in the image”");
         for (StepSpec spec : StepCatalog.all()) {
             spec.parameters().forEach(parameter -> assertThat(
-                            QUOTED.matcher(FormField.inForm(spec, parameter.help(), Language.ENGLISH))
+                            QUOTED.matcher(new StepTexts(spec, Language.ENGLISH).help(parameter))
                                     .results()
                                     .map((MatchResult found) -> found.group(1)))
                     .doesNotContainAnyElementsOf(spec.names()));

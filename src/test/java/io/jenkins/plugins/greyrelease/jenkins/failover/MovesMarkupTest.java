@@ -31,7 +31,7 @@ class MovesMarkupTest {
         Set<String> missing = new TreeSet<>();
         PageReader reader = ChineseReader.collecting(missing);
 
-        assertThat(reader.page(MovesMarkup.of(ALL_STATES, true) + MovesMarkup.of(ALL_STATES, false)))
+        assertThat(reader.page(() -> MovesMarkup.of(ALL_STATES, true) + MovesMarkup.of(ALL_STATES, false)))
                 .contains("&lt;b&gt;cause");
         assertThat(missing).isEmpty();
     }

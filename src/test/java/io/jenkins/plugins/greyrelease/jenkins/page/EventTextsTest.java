@@ -46,7 +46,7 @@ class EventTextsTest {
         for (Mark mark : marks(fault)) {
             if (!KINDS_OF_REHEARSALS.contains(mark.kind())
                     && !NOTES_OF_REHEARSALS.matcher(mark.text()).matches()) {
-                chinese.of(mark.text());
+                chinese.of(mark.message());
             }
         }
         assertThat(missing).as("add them to zh_CN.yaml").isEmpty();

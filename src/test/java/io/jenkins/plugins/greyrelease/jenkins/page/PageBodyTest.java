@@ -17,6 +17,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterPicture;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Course;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Part;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ class PageBodyTest {
                 List.of(new PageLink("<b>go?</b>", "Answer", "../input/")),
                 List.of(),
                 false,
-                "none");
+                Message.plain("none"));
         for (Element each : all(body.page(OPERATOR), "*")) {
             assertThat(each.getTagName()).isNotIn("script", "style", "img", "b");
             for (int i = 0; i < each.getAttributes().getLength(); i++) {
@@ -137,7 +138,7 @@ class PageBodyTest {
         assertThat(page(UNDER_WAY).page(OPERATOR)).contains("Left unchecked: gd9-b: batches 2 to 3 of 3.");
         ReleaseControl promote =
                 ReleaseControl.of(ReleaseControl.command("promote-now"), "cart", List.of("gd9-a: batch 3 of 3"));
-        assertThat(Confirmation.of("a1b2c3", promote, OPERATOR)).contains("Left unchecked: gd9-a: batch 3 of 3.");
+        assertThat(Confirmation.of("a1b2c3", () -> promote, OPERATOR)).contains("Left unchecked: gd9-a: batch 3 of 3.");
     }
 
     @Test
@@ -179,7 +180,7 @@ class PageBodyTest {
                 List.of(new PageLink("gd9-b: go on with batch 3?", "Answer", "../input/")),
                 List.of(),
                 true,
-                "");
+                Message.NONE);
         Element link = all(body.page(READER), "a").get(0);
         assertThat(link.getAttribute("href")).isEqualTo("../input/");
         assertThat(link.getParentNode().getTextContent()).contains("gd9-b: go on with batch 3?");
@@ -271,7 +272,7 @@ class PageBodyTest {
                 List.of(new PageLink("gd9-b: go on with batch 3?", "Answer", "../input/")),
                 List.of(),
                 true,
-                "");
+                Message.NONE);
         Files.writeString(target.resolve("page.html"), body.page(OPERATOR));
         assertThat(target.resolve("page.html")).isNotEmptyFile();
     }

@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterPicture;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Course;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Part;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -122,6 +123,7 @@ final class Views {
     }
 
     static PageBody page(ReleaseView... releases) {
-        return new PageBody(List.of(releases), List.of(), List.of(), false, "Nothing was released.");
+        return new PageBody(
+                List.of(releases), List.of(), List.of(), false, Message.of("page.no-release", "Nothing was released."));
     }
 }

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.reader;
 
 import java.time.ZoneId;
 import java.util.Collection;
+import java.util.Map;
 
 /** A reader in Shanghai, for tests of pages. */
 public final class ChineseReader {
@@ -9,6 +10,16 @@ public final class ChineseReader {
 
     /** @param missing gets the texts that have no translation */
     public static PageReader collecting(Collection<String> missing) {
-        return new PageReader(new Language(Language.catalog("zh_CN"), missing::add), ZoneId.of("Asia/Shanghai"));
+        Map<String, String> catalog = Language.catalog("zh_CN");
+        return new PageReader(
+                new Language(
+                        catalog,
+                        text -> { // the second pass over a page also meets what was translated by code
+                            if (!catalog.containsValue(text)
+                                    && text.codePoints().noneMatch(Character::isIdeographic)) {
+                                missing.add(text);
+                            }
+                        }),
+                ZoneId.of("Asia/Shanghai"));
     }
 }

@@ -2,6 +2,8 @@ package io.jenkins.plugins.greyrelease.jenkins.reader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jenkins.plugins.greyrelease.jenkins.config.StepTexts;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
@@ -11,8 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -24,28 +28,109 @@ class ChineseTest {
     private static final Path RESOURCES = Path.of("src/main/resources/io/jenkins/plugins/greyrelease/jenkins");
     private static final Pattern KEY = Pattern.compile("\\$\\{%([^}]*)}");
 
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d}");
+
+    /** A call with a code and a text, which may be a concatenation of literals. */
+    private static final Pattern MESSAGE = Pattern.compile(
+            "\\b(?:Message\\.of|Message\\.english|say)\\(\\s*\"([\\w.-]+)\",\\s*\"((?:[^\"\\\\]++|\\\\.|\"\\s*\\+\\s*\")*+)\"");
+
+    /** The groups of codes that are stored or passed on without their code. */
+    private static final Pattern AS_STRING = Pattern.compile("(release|status|briefing)\\.");
+
+    private final Map<String, String> catalog = Language.catalog("zh_CN");
+    private final Map<String, String> sentences = Language.catalog("sentences");
     private final Set<String> missing = new TreeSet<>();
-    private final Language chinese = new Language(Language.catalog("zh_CN"), missing::add);
+    private final Language chinese = new Language(catalog, missing::add);
 
     @Test
-    void everyStepHasAChineseForm() {
-        for (StepSpec spec : StepCatalog.all()) {
-            chinese.say(spec.title());
-            chinese.of(spec.help());
-            for (Parameter<?> parameter : spec.parameters()) {
-                chinese.say(parameter.label());
-                chinese.of(parameter.helpWithDefault());
-                if (parameter.otherwise().contains(" ")) {
-                    chinese.of(parameter.otherwise());
-                }
+    void everyCodeHasATranslationAndEveryTranslationIsUsed() throws IOException {
+        Set<String> used = new TreeSet<>(messagesInSource().keySet());
+        used.addAll(stepTexts().keySet());
+        used.addAll(sentences.values());
+        used.addAll(List.of("step.required", "step.optional"));
+
+        assertThat(used).as("codes without a translation in zh_CN.yaml").isSubsetOf(catalog.keySet());
+        assertThat(catalog.keySet()).as("unused translations in zh_CN.yaml").isSubsetOf(used);
+    }
+
+    @Test
+    void aCodeHasOneEnglishText() throws IOException {
+        assertThat(messagesInSource())
+                .allSatisfy((code, texts) -> assertThat(texts).as(code).hasSize(1));
+        assertThat(stepTexts()).allSatisfy((code, texts) -> assertThat(texts)
+                .as("%s: a step with another text needs its own key", code)
+                .hasSize(1));
+    }
+
+    @Test
+    void aTranslationUsesOnlyArgumentsThatTheMessageHas() throws IOException {
+        messagesInSource().forEach((code, texts) -> PLACEHOLDER
+                .matcher(catalog.getOrDefault(code, ""))
+                .results()
+                .forEach(used -> assertThat(texts.iterator().next()).as(code).contains(used.group())));
+    }
+
+    @Test
+    void messagesThatReachPagesAsStringsAreInTheTableOfSentences() throws IOException {
+        List<String> absent = new ArrayList<>();
+        messagesInSource().forEach((code, texts) -> texts.stream()
+                .filter(text -> AS_STRING.matcher(code).lookingAt() && !code.equals(sentences.get(text)))
+                .forEach(text -> absent.add("'" + text.replace("'", "''") + "': " + code)));
+
+        assertThat(String.join("\n", absent))
+                .as("append these lines to sentences.yaml")
+                .isEmpty();
+    }
+
+    @Test
+    void aMessageIsFoundByItsCodeWhateverItsWording() {
+        Message reason = Message.of("approval.comment-needed", "please write something");
+
+        assertThat(chinese.of(Message.of("page.not-counted", "ignored because {0}", reason)))
+                .isEqualTo("否：需要填写意见");
+    }
+
+    /** The English texts of each code in the source. */
+    private static Map<String, Set<String>> messagesInSource() throws IOException {
+        Map<String, Set<String>> found = new TreeMap<>();
+        for (String root : List.of("src/main/java", "src/cli/java")) {
+            for (Path file : files(Path.of(root), ".java")) {
+                MESSAGE.matcher(Files.readString(file)).results().forEach(each -> found.computeIfAbsent(
+                                each.group(1), code -> new TreeSet<>())
+                        .add(each.group(2)
+                                .replaceAll("(?<!\\\\)\"\\s*\\+\\s*\"", "")
+                                .replace("\\\"", "\"")));
             }
         }
-        assertThat(missing).as("add them to zh_CN.yaml").isEmpty();
+        return found;
+    }
+
+    /** The English texts of each code of a step. Defaults of one word, such as {@code 10m}, need no translation. */
+    private Map<String, Set<String>> stepTexts() {
+        Map<String, Set<String>> found = new TreeMap<>();
+        for (StepSpec spec : StepCatalog.all()) {
+            found.put("step." + spec.name() + ".title", Set.of(spec.title()));
+            found.put("step." + spec.name() + ".help", Set.of(spec.help()));
+            StepTexts texts = new StepTexts(spec, chinese);
+            for (Parameter<?> parameter : spec.parameters()) {
+                Message otherwise = texts.message(parameter, "default", parameter.otherwise());
+                boolean translated = otherwise.text().contains(" ")
+                        || !otherwise.text().isEmpty() && chinese.translates(otherwise.code());
+                Stream.of(
+                                texts.message(parameter, "label", parameter.label()),
+                                texts.message(parameter, "help", parameter.help()),
+                                otherwise)
+                        .limit(translated ? 3 : 2)
+                        .forEach(each -> found.computeIfAbsent(each.code(), code -> new TreeSet<>())
+                                .add(each.text()));
+            }
+        }
+        return found;
     }
 
     @Test
     void everyFormOfOursHasChineseWords() throws IOException {
-        for (Path form : files(".jelly")) {
+        for (Path form : files(RESOURCES, ".jelly")) {
             Properties words = new Properties();
             Path file = Path.of(form.toString().replace(".jelly", "_zh_CN.properties"));
             if (Files.exists(file)) {
@@ -63,7 +148,7 @@ class ChineseTest {
 
     @Test
     void everyHelpPageIsThereInChinese() throws IOException {
-        List<Path> english = new ArrayList<>(files(".html"));
+        List<Path> english = new ArrayList<>(files(RESOURCES, ".html"));
         // the help of steps comes from zh_CN.yaml
         english.removeIf(page -> page.toString().contains("_zh_CN") || page.startsWith(RESOURCES.resolve("step")));
 
@@ -73,15 +158,15 @@ class ChineseTest {
     }
 
     @Test
-    void aTextIsFoundByItsPlacesAndKeepsWhatIsInThem() {
+    void aStoredSentenceIsTranslatedWithItsArguments() {
         assertThat(chinese.of("rejected by eve: wrong day")).isEqualTo("被 eve 拒绝：wrong day");
         assertThat(chinese.of("  under way: batch 1: canary to 1 of 10 pods\nnobody knows this"))
                 .isEqualTo("  进行中：第 1 批：金丝雀扩到 1/10 个 Pod\nnobody knows this");
         assertThat(missing).containsExactly("nobody knows this");
     }
 
-    private static List<Path> files(String ending) throws IOException {
-        try (Stream<Path> all = Files.walk(RESOURCES)) {
+    private static List<Path> files(Path root, String ending) throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
             return all.filter(file -> file.toString().endsWith(ending)).toList();
         }
     }

@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -128,8 +129,11 @@ final class AdoptionDecision {
                 ? edit.label(ReleaseLabels.STEP, FinishStep.DONE.label())
                         .writeLive("un-pause " + view.terms().app() + ": it has the canary's ReplicaSet")
                 : edit.clean()
-                        .writeLive("un-pause " + view.terms().app() + " and take the labels of release "
-                                + view.terms().release() + " off: ended on the "
-                                + view.terms().version(true) + " version");
+                        .writeLive(Message.english(
+                                "status.adopted",
+                                "un-pause {0} and take the labels of release {1} off: ended on the {2} version",
+                                view.terms().app(),
+                                view.terms().release(),
+                                view.terms().version(true)));
     }
 }

@@ -15,6 +15,7 @@ import io.jenkins.plugins.greyrelease.release.state.FinishStep;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -33,8 +34,20 @@ final class BatchDecision {
         if (step.isPresent()) {
             return step.get();
         }
-        String what = "batch " + goal.batch() + ": " + CountText.of(view.fresh().available(), "pod") + " of canary "
-                + view.terms().canaryName() + (view.fresh().available() == 1 ? " serves" : " serve");
+        int serving = view.fresh().available();
+        String what = serving == 1
+                ? Message.english(
+                        "status.pod-serves",
+                        "batch {0}: {1} pod of canary {2} serves",
+                        goal.batch(),
+                        serving,
+                        view.terms().canaryName())
+                : Message.english(
+                        "status.pods-serve",
+                        "batch {0}: {1} pods of canary {2} serve",
+                        goal.batch(),
+                        serving,
+                        view.terms().canaryName());
         return Workloads.number(view.stable(), ReleaseLabels.REACHED, 0) < goal.batch()
                 ? reached(DeploymentEdit.of(view.stable()), view, goal.batch())
                         .write("note on " + view.terms().app() + " " + what)
@@ -213,7 +226,11 @@ final class BatchDecision {
                 ? "stable " + view.terms().app() + " to shrink to " + rest + " ("
                         + view.old().active() + " pods there)" + DrainReservation.words(view)
                 : "canary " + view.terms().canaryName() + " to serve: " + serving + " of " + target;
-        return CanaryHealth.late(view, grown ? "stable" : serving + " of " + target + " pods serve, which")
+        return CanaryHealth.late(
+                        view,
+                        grown
+                                ? "stable"
+                                : Message.english("status.pods-late", "{0} of {1} pods serve, which", serving, target))
                 .or(() -> Optional.of(new Wait(what, view.untilDeadline())));
     }
 }

@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.release.snapshot.PodTrouble;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -81,11 +82,17 @@ final class CanaryHealth {
                 .orElse("no reason is given by pods or ReplicaSets");
         return failed(
                 view,
-                what + " made no progress for " + Durations.brief(view.terms().progressDeadline()) + ": " + reason);
+                Message.english(
+                        "status.no-progress",
+                        "{0} made no progress for {1}: {2}",
+                        what,
+                        Durations.brief(view.terms().progressDeadline()),
+                        reason));
     }
 
     private static Optional<RolloutAction> failed(DeploymentView view, String why) {
-        return Optional.of(new RolloutAction.Failed("canary " + view.terms().canaryName() + ": " + why));
+        return Optional.of(new RolloutAction.Failed(Message.english(
+                "status.canary-failed", "canary {0}: {1}", view.terms().canaryName(), why)));
     }
 
     /**

@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
 import io.jenkins.plugins.greyrelease.release.decide.AutoscalerDecision;
 import io.jenkins.plugins.greyrelease.release.state.FinishStep;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -25,9 +26,12 @@ final class CleanupDecision {
     static RolloutAction next(DeploymentView view) {
         return before(view).orElseGet(() -> DeploymentEdit.of(view.stable())
                 .clean()
-                .write("take the labels of release " + view.terms().release() + " off "
-                        + view.terms().app() + ": ended on the "
-                        + view.terms().version(view.step() == FinishStep.DONE) + " version"));
+                .write(Message.english(
+                        "status.cleaned",
+                        "take the labels of release {0} off {1}: ended on the {2} version",
+                        view.terms().release(),
+                        view.terms().app(),
+                        view.terms().version(view.step() == FinishStep.DONE))));
     }
 
     /** What has to come before the labels are removed; empty if nothing is left to do. */

@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.release.state.FinishStep;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Optional;
 
 /**
@@ -96,6 +97,9 @@ final class PromotionDecision {
                 .label(ReleaseLabels.STEP, FinishStep.HANDOVER.label())
                 .paused(true)
                 .says(ReleaseEvent.Kind.HANDOVER)
-                .writeLive("pause " + view.terms().app() + " for the hand-over");
+                .writeLive(Message.english(
+                        "status.hand-over",
+                        "pause {0} for the hand-over",
+                        view.terms().app()));
     }
 }

@@ -1,0 +1,62 @@
+package io.jenkins.plugins.greyrelease.jenkins.config;
+
+import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
+import io.jenkins.plugins.greyrelease.runtime.Message;
+import io.jenkins.plugins.greyrelease.step.Parameter;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
+import java.util.List;
+
+/**
+ * The texts of a step in a reader's language. The code of a parameter's text is {@code step.STEP.PARAMETER.PART}, or
+ * {@code parameter.PARAMETER.PART} where steps share the text.
+ */
+public record StepTexts(StepSpec spec, Language language) {
+
+    /** The name of the step in forms. */
+    public String title() {
+        return language.say("step." + spec.name() + ".title", spec.title());
+    }
+
+    /** The help of the step. */
+    public String help() {
+        return withLabels(language.say("step." + spec.name() + ".help", spec.help()));
+    }
+
+    /** The label of a parameter's field. */
+    public String label(Parameter<?> parameter) {
+        return language.of(message(parameter, "label", parameter.label()));
+    }
+
+    /** The help of a parameter, with its default. */
+    public String help(Parameter<?> parameter) {
+        Message help = message(parameter, "help", parameter.help());
+        if (parameter.isRequired() || !parameter.otherwise().isEmpty()) {
+            help = new Message(
+                    parameter.isRequired() ? "step.required" : "step.optional",
+                    List.of(help, message(parameter, "default", parameter.otherwise())),
+                    parameter.helpWithDefault());
+        }
+        return withLabels(language.of(help));
+    }
+
+    /** The default of a parameter. */
+    public String otherwise(Parameter<?> parameter) {
+        return withLabels(language.of(message(parameter, "default", parameter.otherwise())));
+    }
+
+    /** One text of a parameter, with the code under which the language has it. */
+    public Message message(Parameter<?> parameter, String part, String english) {
+        String name = parameter.name() + "." + part;
+        String own = "step." + spec.name() + "." + name;
+        return Message.of(language.translates(own) ? own : "parameter." + name, english);
+    }
+
+    /** Replaces the quoted names of parameters by the labels that the form shows. */
+    private String withLabels(String text) {
+        String shown = text;
+        for (Parameter<?> each : spec.parameters()) {
+            shown = shown.replace("'" + each.name() + "'", "“" + label(each) + "”");
+        }
+        return shown;
+    }
+}

@@ -1,0 +1,62 @@
+package io.jenkins.plugins.greyrelease.release.compat;
+
+import io.jenkins.plugins.greyrelease.runtime.Message;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Finds the code and the arguments of a message that was stored as English text only, so that it can be translated. */
+public final class SentenceTable {
+
+    /** A template with at most this many letters has only single words as its arguments. */
+    private static final int FEW = 3;
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d}");
+
+    private final List<Template> templates;
+
+    /** @param separator whether it has no words, such as {@code {0}: {1}}; then one of its arguments must be known */
+    private record Template(Pattern english, String code, boolean separator) {
+
+        static Template of(String english, String code) {
+            String letters = english.replaceAll("\\P{L}", "");
+            // "{0} in {1}" would otherwise be found in any sentence
+            String argument = letters.isEmpty() || letters.length() > FEW ? "(.+?)" : "([^\\s,;:?!]+)";
+            String regex = Arrays.stream(PLACEHOLDER.split(english, -1))
+                    .map(Pattern::quote)
+                    .collect(Collectors.joining(argument));
+            return new Template(Pattern.compile(regex), code, letters.isEmpty());
+        }
+    }
+
+    /** @param codes by English template, whose placeholders must be in ascending order */
+    public SentenceTable(Map<String, String> codes) {
+        templates = codes.entrySet().stream()
+                .sorted(Comparator.comparingInt(each ->
+                        -PLACEHOLDER.matcher(each.getKey()).replaceAll("").length()))
+                .map(each -> Template.of(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    /** Reads one line; the message has no code if the line is unknown. */
+    public Message read(String line) {
+        for (Template template : templates) {
+            Matcher found = template.english.matcher(line);
+            if (found.matches()) {
+                List<Message> args = IntStream.rangeClosed(1, found.groupCount())
+                        .mapToObj(i -> read(found.group(i)))
+                        .toList();
+                if (!template.separator
+                        || args.stream().anyMatch(each -> !each.code().isEmpty())) {
+                    return new Message(template.code, args, line);
+                }
+            }
+        }
+        return Message.plain(line);
+    }
+}
