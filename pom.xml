@@ -699,13 +699,13 @@
       <plugin>
         <groupId>com.github.spotbugs</groupId>
         <artifactId>spotbugs-maven-plugin</artifactId>
-        <version>4.9.8.2</version>
+        <version>4.10.3.0</version>
         <configuration>
           <!-- As Jenkins' parent POM has it, which refuses to build what has findings -->
-          <omitVisitors>ConstructorThrow,FindReturnRef,MultipleInstantiationsOfSingletons,SharedVariableAtomicityDetector,ThrowingExceptions</omitVisitors>
+          <omitVisitors>ConstructorThrow,FindReturnRef,MultipleInstantiationsOfSingletons,SharedVariableAtomicityDetector,ThrowingExceptions,FindImproperSynchronization</omitVisitors>
           <excludeFilterFile>src/spotbugs/excludesFilter.xml,src/spotbugs/signatures.xml</excludeFilterFile>
-          <!-- What is in the plugin and is not generated -->
-          <onlyAnalyze>${own.package}.-,!${own.package}.cli.-,!${own.package}.pipeline.-,!${own.package}.rehearsal.-,!${own.package}.simulator.-,!${own.package}.harbor.api.-,!${own.package}.jira.api.-</onlyAnalyze>
+          <!-- Everything except generated clients and the signatures of Jenkins -->
+          <onlyAnalyze>${own.package}.-,!${own.package}.harbor.api.-,!${own.package}.jira.api.-</onlyAnalyze>
           <timeout>3600000</timeout>
           <jvmArgs>-Xms2g -Xmn1400m -XX:+UseParallelGC ${huge.pages} ${less.compiling}</jvmArgs>
           <maxHeap>2048</maxHeap>

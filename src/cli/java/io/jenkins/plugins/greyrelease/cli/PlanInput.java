@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -165,7 +166,6 @@ record PlanInput(
                     "is no Deployment of namespace " + namespace + " in " + manifests + ProcessNames.hint(app, names)
                             + (names.isEmpty() ? " (it has none)" : " (it has: " + String.join(", ", names) + ")"));
         }
-        return found.map(
-                d -> d.getSpec().getReplicas() == null ? 1 : d.getSpec().getReplicas());
+        return found.map(d -> Objects.requireNonNullElse(d.getSpec().getReplicas(), 1));
     }
 }

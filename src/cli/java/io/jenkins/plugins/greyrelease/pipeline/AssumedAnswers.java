@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.pipeline;
 
+import edu.umd.cs.findbugs.annotations.SuppressFBWarnings;
 import groovy.lang.GString;
 import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValue;
 import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValues;
@@ -66,6 +67,9 @@ final class AssumedAnswers implements AssumedValues {
 
     /** Others may have the same object for the same text or number. */
     @SuppressWarnings({"removal", "deprecation"})
+    @SuppressFBWarnings(
+            value = {"DM_NUMBER_CTOR", "DM_STRING_CTOR"},
+            justification = "Each answer needs its own identity")
     private static Object own(Object value) {
         if (value instanceof String text) {
             return new String(text);

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.pipeline;
 
+import edu.umd.cs.findbugs.annotations.SuppressFBWarnings;
 import io.jenkins.plugins.greyrelease.pipeline.check.StepTypos;
 import io.jenkins.plugins.greyrelease.pipeline.spi.AssumedValue;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Assumption;
@@ -111,6 +112,7 @@ final class AssumedNames {
     }
 
     /** As a variable it is text; what is called on it may be a step of a plugin or a library. */
+    @SuppressFBWarnings(value = "EQ_DOESNT_OVERRIDE_EQUALS", justification = "The superclass compares the same name")
     private static final class Global extends AssumedValue {
         private final PipelineEngine engine;
         private final String name;

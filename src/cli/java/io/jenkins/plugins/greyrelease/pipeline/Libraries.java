@@ -117,7 +117,7 @@ final class Libraries {
     }
 
     private static String nameOf(Path file) {
-        String name = file.getFileName().toString();
+        String name = String.valueOf(file.getFileName());
         return name.substring(0, name.length() - SUFFIX.length());
     }
 

@@ -22,6 +22,7 @@ import org.codehaus.groovy.runtime.typehandling.DefaultTypeTransformation;
  * Exceptions show the classes that Jenkins has for them.
  */
 final class PipelineInvoker extends DefaultInvoker {
+    private static final long serialVersionUID = 1L;
     private static final Set<String> EQUALITY = Set.of("compareEqual", "compareNotEqual");
 
     private final transient AssumedAnswers answers;

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.simulator;
 
+import edu.umd.cs.findbugs.annotations.SuppressFBWarnings;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -104,6 +105,7 @@ public final class VirtualTime implements Scheduler {
         nowNanos = end.toNanos();
     }
 
+    @SuppressFBWarnings(value = "EQ_COMPARETO_USE_OBJECT_EQUALS", justification = "No two events have the same order")
     private static final class Event implements Comparable<Event>, Timer {
         private final long at;
         private final long order;

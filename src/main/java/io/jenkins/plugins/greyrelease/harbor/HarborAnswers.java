@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.http.HttpFailure.Reason;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -24,7 +25,7 @@ final class HarborAnswers {
     private HarborAnswers() {}
 
     static HarborPolicy policy(ReplicationPolicy read) {
-        List<ReplicationFilter> filters = read.getFilters() == null ? List.of() : read.getFilters();
+        List<ReplicationFilter> filters = Optional.ofNullable(read.getFilters()).orElse(List.of());
         return new HarborPolicy(
                 number(read.getId()),
                 text(read.getName()),
@@ -32,12 +33,12 @@ final class HarborAnswers {
                 end(read.getSrcRegistry()),
                 end(read.getDestRegistry()),
                 text(read.getDestNamespace()),
-                read.getDestNamespaceReplaceCount() == null ? -1 : read.getDestNamespaceReplaceCount(),
+                Optional.ofNullable(read.getDestNamespaceReplaceCount()).orElse(-1),
                 filters.stream().map(HarborAnswers::filter).toList());
     }
 
     private static Filter filter(ReplicationFilter read) {
-        String pattern = read.getValue() == null ? "" : read.getValue().toString();
+        String pattern = Objects.toString(read.getValue(), "");
         return new Filter(text(read.getType()), pattern, "excludes".equals(read.getDecoration()));
     }
 
@@ -62,14 +63,15 @@ final class HarborAnswers {
     }
 
     static List<String> tags(Artifact read) {
-        return read.getTags() == null
-                ? List.of()
-                : read.getTags().stream().map(tag -> text(tag.getName())).toList();
+        return Optional.ofNullable(read.getTags()).orElse(List.of()).stream()
+                .map(tag -> text(tag.getName()))
+                .toList();
     }
 
     /** Several scanners or formats give several reports: one that is not done, else the worst. */
     static Optional<Scan> scan(Artifact read) {
-        Map<String, ScanReport> reports = read.getScanOverview() == null ? Map.of() : read.getScanOverview();
+        Map<String, ScanReport> reports =
+                Optional.ofNullable(read.getScanOverview()).orElse(Map.of());
         return new TreeMap<>(reports)
                 .values().stream()
                         .map(HarborAnswers::scan)
@@ -88,11 +90,10 @@ final class HarborAnswers {
     }
 
     private static Scan scan(ScanReport read) {
-        Map<String, Integer> counts =
-                read.getSummary() == null || read.getSummary().getSummary() == null
-                        ? Map.of()
-                        : read.getSummary().getSummary();
-        int percent = read.getCompletePercent() == null ? 100 : read.getCompletePercent();
+        Map<String, Integer> counts = Optional.ofNullable(read.getSummary())
+                .map(summary -> summary.getSummary())
+                .orElse(Map.of());
+        int percent = Optional.ofNullable(read.getCompletePercent()).orElse(100);
         return new Scan(text(read.getScanStatus()), percent, Severity.of(text(read.getSeverity())), counts);
     }
 

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBehavior;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBehaviorBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ final class HpaFreeze {
     }
 
     static FreezeWrite thaw(HorizontalPodAutoscaler hpa, FreezeAnnotation originals) throws JsonProcessingException {
-        JsonNode current = JsonMergePatch.tree(hpa.getSpec());
+        JsonNode current = Json.valueToTree(hpa.getSpec());
         ObjectNode wanted = JsonMergePatch.without(current);
         if (minAsFrozen(hpa)) {
             restore(wanted, MIN, originals);
@@ -156,6 +157,6 @@ final class HpaFreeze {
 
     private static String rest(HorizontalPodAutoscaler hpa) {
         HorizontalPodAutoscalerSpec spec = hpa.getSpec();
-        return JsonMergePatch.fingerprint(JsonMergePatch.without(JsonMergePatch.tree(spec), MIN, BEHAVIOR));
+        return JsonMergePatch.fingerprint(JsonMergePatch.without(Json.valueToTree(spec), MIN, BEHAVIOR));
     }
 }

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.hpa;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 
 /** Reads the spec of a custom resource. */
 final class KedaSpec {
@@ -9,7 +10,7 @@ final class KedaSpec {
 
     /** The spec; a missing node if there is none. */
     static JsonNode of(GenericKubernetesResource resource) {
-        JsonNode all = JsonMergePatch.tree(resource.getAdditionalProperties());
+        JsonNode all = Json.valueToTree(resource.getAdditionalProperties());
         return all.path("spec");
     }
 

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.hpa;
 import com.fasterxml.jackson.databind.JsonNode;
 import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ public final class SpecDiff {
 
     private static Map<String, String> flat(HorizontalPodAutoscaler hpa) {
         Map<String, String> fields = new TreeMap<>();
-        collect("", JsonMergePatch.tree(hpa.getSpec()), fields);
+        collect("", Json.valueToTree(hpa.getSpec()), fields);
         return fields;
     }
 

@@ -121,7 +121,7 @@ public final class FileOptions {
         Path folder = directory != null
                 ? directory
                 : jenkinsfile.toAbsolutePath().normalize().getParent();
-        if (!Files.isDirectory(folder)) {
+        if (folder == null || !Files.isDirectory(folder)) {
             throw new NotDirectoryException(folder + ": is no directory");
         }
         return folder.toAbsolutePath().normalize();

@@ -81,7 +81,7 @@ public final class TextFiles {
             return;
         }
         Path folder = file.toAbsolutePath().getParent();
-        if (!Files.isDirectory(folder)) {
+        if (folder != null && !Files.isDirectory(folder)) {
             throw new NoSuchFileException(folder.toString());
         }
         if (Files.isDirectory(file)) {

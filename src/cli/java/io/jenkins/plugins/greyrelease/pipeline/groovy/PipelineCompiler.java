@@ -111,7 +111,7 @@ public final class PipelineCompiler {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
         }
-        places.show(file.getFileName().toString(), shownAs);
+        places.show(String.valueOf(file.getFileName()), shownAs);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
+import edu.umd.cs.findbugs.annotations.SuppressFBWarnings;
 import io.jenkins.plugins.greyrelease.image.checkout.Checkout;
 import io.jenkins.plugins.greyrelease.runtime.FolderSearch;
 import io.jenkins.plugins.greyrelease.runtime.TextDecoder;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -96,6 +98,9 @@ public final class Workspace {
     }
 
     /** The path of {@code name} seen from {@code directory}, without dots, always with {@code /}. */
+    @SuppressFBWarnings(
+            value = "DMI_HARDCODED_ABSOLUTE_FILENAME",
+            justification = "The root only stops .. from leaving")
     public static String resolve(String directory, String name) {
         String clean = name.replace('\\', '/');
         Path path = Path.of("/", clean.startsWith("/") ? "" : directory).resolve("./" + clean);
@@ -216,7 +221,7 @@ public final class Workspace {
 
     private static void writeReal(Path file, String text) {
         try {
-            Files.createDirectories(file.getParent());
+            Files.createDirectories(Objects.requireNonNull(file.getParent()));
             Files.writeString(file, text);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file + ": " + e.getMessage(), e);

@@ -42,13 +42,11 @@ final class NotAloneInvariant implements Invariant {
         Map<String, Object> after = fields(change.after());
         String object = app.cluster() + "/" + app.app().namespace() + "/"
                 + change.kind().named(change.object().getMetadata().getName()) + " ";
-        for (String field : after.keySet()) {
-            Object was = before.get(field);
-            Object is = after.get(field);
-            if (!Objects.equals(was, is)) {
+        after.forEach((field, is) -> {
+            if (!Objects.equals(before.get(field), is)) {
                 judge(app, change, object + field, is, violations);
             }
-        }
+        });
     }
 
     private static boolean frozen(HasMetadata object) {

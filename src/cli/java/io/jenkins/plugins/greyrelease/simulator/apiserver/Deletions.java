@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.validation.ApiRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Carries out deletes: preconditions, finalizers, and for pods the grace that the kubelet ends. */
 final class Deletions {
@@ -83,8 +84,8 @@ final class Deletions {
         if (pod.getSpec().getNodeName() == null || "Succeeded".equals(phase) || "Failed".equals(phase)) {
             return 0;
         }
-        Long own = pod.getSpec().getTerminationGracePeriodSeconds();
-        long wanted = options.gracePeriodSeconds().map(Integer::longValue).orElse(own == null ? 30L : own);
+        Long own = Objects.requireNonNullElse(pod.getSpec().getTerminationGracePeriodSeconds(), 30L);
+        long wanted = options.gracePeriodSeconds().map(Integer::longValue).orElse(own);
         return wanted < 0 ? 1 : wanted;
     }
 

@@ -244,7 +244,7 @@ public final class StandInJira {
         return found;
     }
 
-    private HttpReply issue(HttpCall call, StandInTicket issue, String[] parts) {
+    private synchronized HttpReply issue(HttpCall call, StandInTicket issue, String[] parts) {
         String what = parts.length == 2 ? "" : parts[2];
         if (call.method().equals("GET")) {
             return HttpReply.json(

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.simulator.validation;
 
+import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -17,10 +18,15 @@ final class ImmutableFields {
 
     private ImmutableFields() {}
 
+    private static @CheckForNull Object selector(HasMetadata workload) {
+        Object spec = ObjectShape.get(workload, "spec");
+        return spec == null ? null : ObjectShape.get(spec, "selector");
+    }
+
     static void check(ObjectProblems problems, HasMetadata before, HasMetadata after) {
         if (APPS.contains(after.getKind())) {
-            Object was = ObjectShape.get(ObjectShape.get(before, "spec"), "selector");
-            Object is = ObjectShape.get(ObjectShape.get(after, "spec"), "selector");
+            Object was = selector(before);
+            Object is = selector(after);
             if (!Objects.equals(was, is)) {
                 problems.invalid("spec.selector", is, "field is immutable");
             }

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -90,7 +91,8 @@ final class ImageBuild {
                     bench.log()
                             .accept("layer " + layer.digest().shown() + " of the base comes from " + from.registry()
                                     + " (" + SizeText.of(layer.size()) + ")");
-                    return upload(layer, base.registry().blob(from.repository(), layer.digest()));
+                    Registry source = Objects.requireNonNull(base.registry(), "scratch has no layers");
+                    return upload(layer, source.blob(from.repository(), layer.digest()));
                 }))
                 .thenRun(() -> registry.held(target.repository(), layer.digest(), true));
     }

@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.image.tree.FileTree;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -28,6 +29,11 @@ record FoundFile(String path, Kind kind, @CheckForNull Path file, String link, b
 
     static FoundFile link(String path, Path file, String to, boolean outward) {
         return new FoundFile(path, Kind.LINK, file, to, false, outward);
+    }
+
+    /** Returns {@link #file} of an entry that is known to have content. */
+    Path content() {
+        return Objects.requireNonNull(file, () -> path + " has no content");
     }
 
     /** Folders come with what is in them; only empty ones have to be named. */

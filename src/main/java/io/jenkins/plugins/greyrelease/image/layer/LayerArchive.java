@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -31,8 +32,9 @@ final class LayerArchive {
             tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
             for (Item item : items) {
                 tar.putArchiveEntry(entry(item));
-                if (item.file() != null) {
-                    Files.copy(item.file(), tar);
+                Path file = item.file();
+                if (file != null) {
+                    Files.copy(file, tar);
                 }
                 tar.closeArchiveEntry();
             }
@@ -49,8 +51,9 @@ final class LayerArchive {
             entry = new TarArchiveEntry(item.node().isFolder() ? item.path() + "/" : item.path());
             entry.setMode((entry.getMode() & KIND) | item.node().mode());
         }
-        if (item.file() != null) {
-            entry.setSize(Files.size(item.file()));
+        Path file = item.file();
+        if (file != null) {
+            entry.setSize(Files.size(file));
         }
         entry.setUserId(item.node().uid());
         entry.setGroupId(item.node().gid());

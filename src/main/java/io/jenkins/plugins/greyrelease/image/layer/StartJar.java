@@ -56,7 +56,7 @@ public record StartJar(String mainClass, Map<Name, String> said, List<FoundFile>
             return NONE;
         }
         Attributes main;
-        try (InputStream in = Files.newInputStream(manifest.get().file())) {
+        try (InputStream in = Files.newInputStream(manifest.get().content())) {
             main = new Manifest(in).getMainAttributes();
         }
         Map<Name, String> said = new LinkedHashMap<>();
@@ -130,7 +130,7 @@ public record StartJar(String mainClass, Map<Name, String> said, List<FoundFile>
             manifest.write(zip);
             for (FoundFile each : sorted.values()) {
                 zip.putNextEntry(entry(each.path()));
-                Files.copy(each.file(), zip);
+                Files.copy(each.content(), zip);
             }
         }
     }

@@ -49,6 +49,7 @@ record ApiCall(
      */
     boolean fitsOneState() {
         return JSON_PATCH.equals(contentType)
+                && body != null
                 && (body.contains("\"op\":\"test\"") || body.contains("\"path\":\"/metadata/resourceVersion\""));
     }
 }
