@@ -38,7 +38,7 @@ class NoticesIT {
     @Test
     void noLicenceOrNoticeOfALibraryIsLost() throws IOException {
         for (String jar : bundled()) {
-            for (String name : entries(jar, "(?i)(?!.*\\.class$).*(licen[cs]e|notice).*[^/]")) {
+            for (String name : entries(jar, "(?i)(?!.*(\\.class|/)$).*(licen[cs]e|notice).*")) {
                 assertThat(text(JAR, name)).as(name + " of " + jar).contains(text(jar, name));
             }
         }
