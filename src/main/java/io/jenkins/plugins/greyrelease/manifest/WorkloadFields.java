@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.manifest;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import java.util.Objects;
 
 /** Reads the fields that have the same name in all workloads of the API group {@code apps}. */
 public final class WorkloadFields {
@@ -14,8 +15,7 @@ public final class WorkloadFields {
 
     /** A copy with another pod template. It shares everything else with the original. */
     public static <T extends HasMetadata> T withTemplate(T workload, PodTemplateSpec template) {
-        return ObjectShape.with(
-                workload, "spec", ObjectShape.with(ObjectShape.get(workload, "spec"), "template", template));
+        return ObjectShape.with(workload, "spec", ObjectShape.with(spec(workload), "template", template));
     }
 
     public static LabelSelector selector(HasMetadata workload) {
@@ -29,6 +29,10 @@ public final class WorkloadFields {
 
     /** A field of {@code spec}; null if it is not set. */
     public static Object spec(HasMetadata workload, String field) {
-        return ObjectShape.get(ObjectShape.get(workload, "spec"), field);
+        return ObjectShape.get(spec(workload), field);
+    }
+
+    private static Object spec(HasMetadata workload) {
+        return Objects.requireNonNull(ObjectShape.get(workload, "spec"), "the workload has no spec");
     }
 }
