@@ -207,7 +207,10 @@ public class ApprovalsAction implements RunAction2, StaplerProxy {
             text(response, HttpServletResponse.SC_FORBIDDEN, "your vote does not count: " + objection.get());
             return;
         }
-        String noted = open.get().run().vote(vote(open.get(), "yes".equals(vote), said));
+        String noted = open.get()
+                .run()
+                .vote(vote(open.get(), "yes".equals(vote), said))
+                .text();
         if (request.getHeader("Authorization") != null) {
             text(response, HttpServletResponse.SC_OK, noted);
         } else {

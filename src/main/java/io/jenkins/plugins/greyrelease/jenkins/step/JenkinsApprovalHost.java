@@ -162,7 +162,7 @@ final class JenkinsApprovalHost implements ApprovalHost {
                 Vote.shortened(answer.comment()),
                 VoteOrigin.current(),
                 question.ballot());
-        String noted = approval.vote(vote);
+        Message noted = approval.vote(vote);
         if (vote.from().equals(VoteOrigin.BLUE_OCEAN)
                 && !approval.approval().votes().contains(vote)) {
             throw new RefusedInBlueOcean(Language.current().of(noted));

@@ -40,7 +40,7 @@ public final class ApprovalNotes {
         VoteSubject ballot = approval.ballot();
         Message message = news.stream()
                 .map(Approval.Note::message)
-                .reduce((first, next) -> Message.of("list", "{0}; {1}", first, next))
+                .reduce(ApprovalNotes::join)
                 .orElseGet(() -> request(approval));
         String outcome =
                 news.isEmpty() ? ApprovalNote.REQUESTED : approval.outcome().name();
@@ -50,6 +50,11 @@ public final class ApprovalNotes {
                 : ApprovalJson.vote(
                         approval.casts().get(approval.casts().size() - 1).vote());
         return new ApprovalNote(List.of(ballot.cluster().split(" ")), batch(ballot.batch()), message, outcome, json);
+    }
+
+    /** Two notes as one message. */
+    static Message join(Message first, Message next) {
+        return Message.of("list", "{0}; {1}", first, next);
     }
 
     private static Message request(Approval approval) {

@@ -84,9 +84,9 @@ public final class ApprovalRun {
     /**
      * Counts a vote.
      *
-     * @return the note about it, in words
+     * @return the note about it
      */
-    public String vote(Vote vote) {
+    public Message vote(Vote vote) {
         int before = record.get().notes().size();
         VoteSubject ballot = host.ballot();
         if (!advance(approval -> approval.rebound(ballot, vote.at()).vote(vote, host.people()))) {
@@ -94,9 +94,9 @@ public final class ApprovalRun {
         }
         List<Approval.Note> notes = record.get().notes();
         return notes.subList(Math.min(before, notes.size()), notes.size()).stream()
-                .map(Approval.Note::text)
-                .reduce((first, second) -> first + "; " + second)
-                .orElse("");
+                .map(Approval.Note::message)
+                .reduce(ApprovalNotes::join)
+                .orElse(Message.NONE);
     }
 
     /** Asks again if the release, the batch or the image has changed since the question was shown. */
