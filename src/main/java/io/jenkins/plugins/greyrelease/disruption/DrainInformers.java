@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
+import io.jenkins.plugins.greyrelease.kube.informer.Reflector;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
@@ -27,12 +28,12 @@ final class DrainInformers implements AutoCloseable {
     private final Runnable look;
     private final LabelSelector selector;
     private final AtomicBoolean gathering = new AtomicBoolean();
-    private final ClusterWideCache<Node> nodes;
-    private final ClusterWideCache<Pod> pods;
-    private final ClusterWideCache<Deployment> deployments;
-    private final ClusterWideCache<ReplicaSet> replicaSets;
-    private final ClusterWideCache<StatefulSet> statefulSets;
-    private final ClusterWideCache<PodDisruptionBudget> budgets;
+    private final Reflector<Node> nodes;
+    private final Reflector<Pod> pods;
+    private final Reflector<Deployment> deployments;
+    private final Reflector<ReplicaSet> replicaSets;
+    private final Reflector<StatefulSet> statefulSets;
+    private final Reflector<PodDisruptionBudget> budgets;
 
     /**
      * @param look called when something may have changed, on any thread
@@ -49,13 +50,17 @@ final class DrainInformers implements AutoCloseable {
         this.selector = selector;
         this.scheduler = scheduler;
         this.look = look;
-        Runnable news = this::gather;
-        nodes = new ClusterWideCache<>(cluster, Kind.NODE, scheduler, ids, news, witness);
-        pods = new ClusterWideCache<>(cluster, Kind.POD, scheduler, ids, news);
-        deployments = new ClusterWideCache<>(cluster, Kind.DEPLOYMENT, scheduler, ids, news);
-        replicaSets = new ClusterWideCache<>(cluster, Kind.REPLICA_SET, scheduler, ids, news);
-        statefulSets = new ClusterWideCache<>(cluster, Kind.STATEFUL_SET, scheduler, ids, news);
-        budgets = new ClusterWideCache<>(cluster, Kind.PDB, scheduler, ids, news);
+        nodes = new Reflector<>(cluster, Kind.NODE, null, scheduler, ids);
+        pods = new Reflector<>(cluster, Kind.POD, null, scheduler, ids);
+        deployments = new Reflector<>(cluster, Kind.DEPLOYMENT, null, scheduler, ids);
+        replicaSets = new Reflector<>(cluster, Kind.REPLICA_SET, null, scheduler, ids);
+        statefulSets = new Reflector<>(cluster, Kind.STATEFUL_SET, null, scheduler, ids);
+        budgets = new Reflector<>(cluster, Kind.PDB, null, scheduler, ids);
+        for (Reflector<?> cache : all()) {
+            cache.listenState(this::gather);
+            cache.observe(object -> gather());
+        }
+        nodes.observe(witness.andThen(node -> gather()));
     }
 
     private void gather() {
@@ -68,15 +73,19 @@ final class DrainInformers implements AutoCloseable {
     }
 
     void open() {
-        all().forEach(ClusterWideCache::list);
+        all().forEach(Reflector::start);
     }
 
     boolean synced() {
-        return all().stream().allMatch(ClusterWideCache::synced);
+        return all().stream().allMatch(Reflector::synced);
     }
 
     Optional<KubeException> problem() {
-        return all().stream().flatMap(each -> each.problem().stream()).findFirst();
+        return all().stream()
+                .flatMap(each -> each.problem().stream())
+                // An expired watch is listed again at once.
+                .filter(problem -> problem.reason() != KubeException.Reason.EXPIRED)
+                .findFirst();
     }
 
     /** Why it may not look. */
@@ -105,10 +114,10 @@ final class DrainInformers implements AutoCloseable {
 
     @Override
     public void close() {
-        all().forEach(ClusterWideCache::close);
+        all().forEach(Reflector::close);
     }
 
-    private List<ClusterWideCache<?>> all() {
+    private List<Reflector<?>> all() {
         return List.of(nodes, pods, deployments, replicaSets, statefulSets, budgets);
     }
 }

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.kube.informer;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.jenkins.plugins.greyrelease.kube.Listing;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -29,7 +30,20 @@ final class InformerCache<T extends HasMetadata> {
     /** Names by key; only looked up in. */
     private final Map<String, Set<String>> index = new HashMap<>();
 
+    private final boolean clusterWide;
     private String floor = "0";
+
+    /** @param clusterWide whether to keep objects whole, by {@code namespace/name} */
+    InformerCache(boolean clusterWide) {
+        this.clusterWide = clusterWide;
+    }
+
+    private String name(T object) {
+        ObjectMeta metadata = object.getMetadata();
+        return clusterWide && metadata.getNamespace() != null
+                ? metadata.getNamespace() + "/" + metadata.getName()
+                : metadata.getName();
+    }
 
     Optional<T> get(String name) {
         return Optional.ofNullable(known(name));
@@ -87,7 +101,7 @@ final class InformerCache<T extends HasMetadata> {
      * @return the keys of the listeners to notify; empty if nothing has changed
      */
     Set<String> offer(T object) {
-        String name = object.getMetadata().getName();
+        String name = name(object);
         String version = object.getMetadata().getResourceVersion();
         Entry<T> known = objects.get(name);
         if (!newer(version, known == null ? floor : known.object().getMetadata().getResourceVersion())) {
@@ -95,7 +109,7 @@ final class InformerCache<T extends HasMetadata> {
         }
         boolean same = known != null && ObjectKeys.stay(known.object(), object);
         Set<String> keys = same ? known.keys() : ObjectKeys.of(object);
-        T kept = CacheTrimmer.kept(object);
+        T kept = clusterWide ? object : CacheTrimmer.kept(object);
         if (same || known != null && known.keys().equals(keys)) {
             objects.put(name, new Entry<>(kept, known.keys()));
             return known.keys();
@@ -112,7 +126,7 @@ final class InformerCache<T extends HasMetadata> {
 
     /** Takes in that an object is gone; {@code last} carries the resourceVersion of its end. */
     Set<String> remove(T last) {
-        String name = last.getMetadata().getName();
+        String name = name(last);
         Entry<T> known = objects.get(name);
         raiseFloor(last.getMetadata().getResourceVersion());
         if (known == null
@@ -130,7 +144,7 @@ final class InformerCache<T extends HasMetadata> {
     Set<String> replace(Listing<T> listing) {
         Set<String> touched = new TreeSet<>();
         Set<String> listed = new TreeSet<>();
-        listing.items().forEach(item -> listed.add(item.getMetadata().getName()));
+        listing.items().forEach(item -> listed.add(name(item)));
         for (String name : List.copyOf(objects.keySet())) {
             Entry<T> known = objects.get(name);
             boolean written = newer(known.object().getMetadata().getResourceVersion(), listing.resourceVersion());

@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.kube.Listing;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.Watch;
 import io.jenkins.plugins.greyrelease.kube.WatchListener;
+import io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec.Type;
 import io.jenkins.plugins.greyrelease.runtime.AdminLog;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
@@ -20,6 +21,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 
 /**
@@ -45,9 +47,11 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private final LabelSelector selector;
     private final Scheduler scheduler;
     private final Backoff backoff;
-    private final InformerCache<T> cache = new InformerCache<>();
+    private final InformerCache<T> cache;
     private final InformerListeners listeners = new InformerListeners();
     private final List<Runnable> stateListeners = new ArrayList<>();
+    private volatile Consumer<T> observer = object -> {};
+
     private boolean synced;
 
     private boolean closed;
@@ -59,7 +63,8 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private Watch watch;
 
     /**
-     * @param namespace null for all
+     * @param namespace null for the whole cluster. Such a cache serves drains: it keeps whole objects, and after a lost
+     *     watch it lists again, so that {@link #problem} is not empty until the cache is current
      * @param ids randomness for the back-off
      */
     public Reflector(Cluster cluster, Kind<T> kind, String namespace, Scheduler scheduler, Ids ids) {
@@ -72,6 +77,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         this.kind = kind;
         this.namespace = namespace;
         this.selector = selector;
+        this.cache = new InformerCache<>(namespace == null);
         this.scheduler = scheduler;
         this.backoff = new Backoff(ids, FIRST_RETRY, LONGEST_RETRY);
     }
@@ -140,6 +146,11 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         stateListeners.add(listener);
     }
 
+    /** Passes every listed object and every event to {@code seen}, also states that the cache has since replaced. */
+    public void observe(Consumer<T> seen) {
+        observer = seen;
+    }
+
     /** Forgets a listener of {@link #listen}, {@link #listenAll} and {@link #listenState}. */
     public synchronized void forget(Runnable listener) {
         stateListeners.remove(listener);
@@ -166,11 +177,12 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
             }
             mine = ++connection;
         }
+        String doing = "list " + kind + (namespace == null ? "" : " in " + namespace);
         cluster.list(kind, namespace, selector).whenComplete((listing, failure) -> {
             if (failure == null) {
                 listed(mine, listing);
             } else {
-                failed(mine, KubeException.of(cluster.name(), "list " + kind + " in " + namespace, failure), true);
+                failed(mine, KubeException.of(cluster.name(), doing, failure), true);
             }
         });
     }
@@ -188,6 +200,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
             problem = null;
             backoff.reset();
         }
+        listing.items().forEach(observer);
         tell(touched);
         tellState();
         rewatch();
@@ -245,7 +258,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                 Level.FINE,
                 () -> cause.getMessage() + "; it is listed or watched again in " + delay.toMillis() + " ms");
         tellState();
-        boolean again = list || absent || cause.reason() == Reason.EXPIRED;
+        boolean again = list || namespace == null || absent || cause.reason() == Reason.EXPIRED;
         scheduler.after(delay, again ? this::relist : this::rewatch);
     }
 
@@ -301,6 +314,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                 version = object.getMetadata().getResourceVersion();
                 touched = type == Type.DELETED ? cache.remove(object) : cache.offer(object);
             }
+            observer.accept(object);
             tell(touched);
         }
 

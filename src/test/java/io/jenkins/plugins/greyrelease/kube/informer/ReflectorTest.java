@@ -56,6 +56,32 @@ class ReflectorTest {
     }
 
     @Test
+    void aClusterWideCacheKeepsNamesakesApartAndObservesEveryState() {
+        List<String> observed = new ArrayList<>();
+        create("a");
+        try (Reflector<ConfigMap> all = new Reflector<>(cluster, Kind.CONFIG_MAP, null, time, length -> "zzzz")) {
+            all.observe(map -> observed.add(map.getMetadata().getNamespace()));
+            all.start();
+            time.advance(Duration.ofSeconds(1));
+            server.create(
+                    "test",
+                    Kind.CONFIG_MAP,
+                    new ConfigMapBuilder()
+                            .withNewMetadata()
+                            .withName("a")
+                            .withNamespace("web")
+                            .endMetadata()
+                            .build());
+            time.advance(Duration.ofSeconds(1));
+
+            assertThat(all.all())
+                    .extracting(map -> map.getMetadata().getNamespace())
+                    .containsExactly("shop", "web");
+            assertThat(observed).containsExactly("shop", "web");
+        }
+    }
+
+    @Test
     void whatHappenedInTheGapIsKnownAfterwards() {
         cluster.loseWatches();
         create("a");
