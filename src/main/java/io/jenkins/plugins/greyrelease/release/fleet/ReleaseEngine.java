@@ -56,7 +56,7 @@ public final class ReleaseEngine implements Releases {
                 WorkloadStrategies.DEFAULT);
     }
 
-    private ReleaseEngine(ProcessContext engine) {
+    ReleaseEngine(ProcessContext engine) {
         this.engine = engine;
     }
 
