@@ -41,6 +41,7 @@ import java.util.stream.Stream;
  * Thread-safe.
  */
 final class ClusterReader {
+    private static final Kind<HasMetadata> KIND = WorkloadStrategies.DEFAULT.kind();
     private static final LabelSelector RELEASED = new LabelSelectorBuilder()
             .addNewMatchExpression()
             .withKey(ReleaseLabels.RELEASE)
@@ -75,22 +76,20 @@ final class ClusterReader {
         if (!member.allows(key.namespace())) {
             return CompletableFuture.completedFuture(List.of());
         }
-        return find(WorkloadStrategies.DEFAULT.kind(), key.namespace(), key.app())
-                .thenCompose(found -> {
-                    String release = found.map(each -> Workloads.label(each, ReleaseLabels.RELEASE))
-                            .orElse("");
-                    CompletableFuture<Optional<HasMetadata>> canary = release.isEmpty()
-                            ? CompletableFuture.completedFuture(Optional.empty())
-                            : find(WorkloadStrategies.DEFAULT.kind(), key.namespace(), canary(found.get(), release));
-                    return canary.thenCompose(second -> Futures.all(found.stream()
-                            .map(stable -> reading(stable, second))
-                            .toList()));
-                });
+        return find(KIND, key.namespace(), key.app()).thenCompose(found -> {
+            String release = found.map(each -> Workloads.label(each, ReleaseLabels.RELEASE))
+                    .orElse("");
+            CompletableFuture<Optional<HasMetadata>> canary = release.isEmpty()
+                    ? CompletableFuture.completedFuture(Optional.empty())
+                    : find(KIND, key.namespace(), canary(found.get(), release));
+            return canary.thenCompose(second -> Futures.all(
+                    found.stream().map(stable -> reading(stable, second)).toList()));
+        });
     }
 
     /** All apps that a release has locked, in the namespaces that the fleet names, or everywhere. */
     CompletableFuture<List<AppReading>> underWay() {
-        return Asked.list(member, WorkloadStrategies.DEFAULT.kind(), RELEASED)
+        return Asked.list(member, KIND, RELEASED)
                 .thenCompose(all -> Futures.all(all.stream()
                         .filter(each -> !Workloads.isCanary(each))
                         .map(stable -> reading(stable, canary(stable, all)))
@@ -107,7 +106,7 @@ final class ClusterReader {
 
     /** The names of all apps in a namespace, for somebody who has mistyped one. */
     CompletableFuture<List<AppKey>> names() {
-        return Asked.list(member, WorkloadStrategies.DEFAULT.kind(), Selector.EVERYTHING)
+        return Asked.list(member, KIND, Selector.EVERYTHING)
                 .thenApply(all -> all.stream().map(AppKey::of).toList());
     }
 

@@ -112,7 +112,11 @@ final class RolloutReconciler {
         progress.begin(scheduler.elapsed());
         this.changes = new Debouncer(scheduler, serial, this::changed);
         this.informers = new AppInformers(
-                strategy, cluster, engine.informers(), engine.traffic(), terms, context.selector(), changes);
+                new AppInformers.Shared(strategy, engine.informers(), engine.traffic()),
+                cluster,
+                terms,
+                context.selector(),
+                changes);
         serial.execute(this::look);
     }
 

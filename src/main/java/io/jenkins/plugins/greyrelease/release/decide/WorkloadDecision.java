@@ -28,7 +28,7 @@ public interface WorkloadDecision {
     /** The write that gives the app all its desired pods again; empty if it has them. */
     Optional<RolloutAction> restoreCapacity();
 
-    /** The write that accepts the failures of new pods so far, when a failed release is resumed; empty if none is due. */
+    /** When a failed release is resumed, the write that accepts its failures so far; empty if none is due. */
     Optional<RolloutAction> acceptFailures();
 
     /** The highest batch that has started; 0 if none has. */

@@ -66,21 +66,17 @@ public final class AppInformers implements AutoCloseable {
 
     private final PolicyInformers policies;
 
+    /** What all apps of a process share. */
+    public record Shared(WorkloadModel model, Informers informers, TrafficBackends traffic) {}
+
     /**
      * @param selector of the workload
      * @param news called when an object of the app has changed
      */
-    public AppInformers(
-            WorkloadModel model,
-            Cluster cluster,
-            Informers informers,
-            TrafficBackends traffic,
-            RolloutTerms terms,
-            LabelSelector selector,
-            Runnable news) {
-        this.model = model;
+    public AppInformers(Shared shared, Cluster cluster, RolloutTerms terms, LabelSelector selector, Runnable news) {
+        this.model = shared.model();
         this.cluster = cluster;
-        this.informers = informers;
+        this.informers = shared.informers();
         this.terms = terms;
         this.selector = selector;
         this.news = news;
@@ -97,7 +93,7 @@ public final class AppInformers implements AutoCloseable {
         slices = open(Kind.ENDPOINT_SLICE);
         hpas = open(Kind.HPA);
         scaledObjects = open(Kind.SCALED_OBJECT);
-        routes = new RouteInformers(traffic, cluster, informers, terms.namespace(), news);
+        routes = new RouteInformers(shared.traffic(), cluster, informers, terms.namespace(), news);
         policies = new PolicyInformers(cluster, informers, terms.namespace(), news);
         workloads.listen(workloadKeys(), news);
         if (expressionsOnly()) {

@@ -16,8 +16,8 @@ import java.util.Set;
  *
  * @param stable the app's own workload
  * @param canary the release's second workload, if it has one
- * @param revisions objects of {@link WorkloadModel#revisionKind}: all of the namespace that match the app's selector, carry a parked mark, or are owned by one of
- *     the two
+ * @param revisions objects of {@link WorkloadModel#revisionKind}: all of the namespace that match the app's selector,
+ *     carry a parked mark, or are owned by one of the two
  * @param pods all that match the app's selector
  * @param serving names of the pods that a Service's endpoints report ready; empty Optional if no Service selects them
  * @param autoscalers HPAs that target the app
