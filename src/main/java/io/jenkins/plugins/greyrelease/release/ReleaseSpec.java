@@ -120,7 +120,7 @@ public record ReleaseSpec(
          * The pod template of this workload, as {@code kubectl apply} would bring it to what runs.
          *
          * @param file what the workload was read from, as it was named
-         * @param readBefore the same as version {@code da4ad3d} read it, whose releases are named by that
+         * @param readBefore the same as format 1 read it, whose releases are named by that
          */
         record Manifest(String file, HasMetadata workload, Optional<? extends HasMetadata> readBefore)
                 implements Change {

@@ -1,7 +1,7 @@
 package io.jenkins.plugins.greyrelease.release.remote;
 
-import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.manifest.WorkloadFields;

@@ -26,7 +26,7 @@ import java.util.stream.StreamSupport;
  * value is not the default, so that plans of earlier versions keep their hashes.
  */
 final class GroupFields {
-    /** The fields of version {@code da4ad3d}, which wrote them whatever their values were. */
+    /** The fields of format 1, which wrote them whatever their values were. */
     private static final Set<String> ALWAYS = Set.of(
             "capacity",
             "maxSurge",

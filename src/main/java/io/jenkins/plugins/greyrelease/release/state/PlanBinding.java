@@ -27,7 +27,7 @@ public final class PlanBinding {
     }
 
     /**
-     * The request that a label stands for: this one, this one as version {@code da4ad3d} hashed it, which read some
+     * The request that a label stands for: this one, this one as format 1 hashed it, which read some
      * manifests differently, or this one without the clusters that were left out.
      *
      * @param plan value of {@link ReleaseLabels#PLAN}
@@ -68,7 +68,7 @@ public final class PlanBinding {
                 .collect(Collectors.joining(";"));
     }
 
-    /** Where nothing was said, version {@code da4ad3d} had 0 for maxUnavailable and else the Deployment's own value. */
+    /** Where nothing was said, format 1 had 0 for maxUnavailable and else the Deployment's own value. */
     private static String text(String name, Object value) {
         return value instanceof Optional<?> optional
                 ? optional.map(Object::toString).orElse(name.equals("maxUnavailable") ? "0" : "own")

@@ -8,6 +8,7 @@ import com.google.common.collect.MapMaker;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.jenkins.plugins.greyrelease.release.compat.FileModes;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.Collections;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
-import java.util.stream.IntStream;
 
 /**
  * Whether two pod templates are the same, as Kubernetes' deployment controller sees it (EqualIgnoreHash in
@@ -43,7 +43,7 @@ public final class TemplateHash {
     /**
      * The canonical form of a template.
      *
-     * @param before the hash that {@code da4ad3d} made of the same text
+     * @param before the hash that format 1 made of the same text
      * @param misread the hash that it made of the template as it had read it from a cluster
      */
     private record Canonical(String text, String hash, String before, String misread) {}
@@ -57,7 +57,7 @@ public final class TemplateHash {
         return known(template).hash();
     }
 
-    /** The hash that {@code da4ad3d} made of a template with the same text, such as one from a manifest. */
+    /** The hash that format 1 made of a template with the same text, such as one from a manifest. */
     static String before(PodTemplateSpec template) {
         return known(template).before();
     }
@@ -97,8 +97,9 @@ public final class TemplateHash {
             String before = sha256(text);
             // This mode may be a misread one. If its owner repairs it, the hash must differ, so that the repair is not
             // taken for our own write.
-            String hash = modes(tree).anyMatch(FileModes::mayBeMisread) ? sha256(text + READ_RIGHT) : before;
-            known = new Canonical(text, hash, before, sha256(misread(tree).toString()));
+            String hash = FileModes.mayBeMisread(tree) ? sha256(text + READ_RIGHT) : before;
+            known = new Canonical(
+                    text, hash, before, sha256(FileModes.misread(tree).toString()));
             KNOWN.put(template, known);
         }
         return known;
@@ -140,26 +141,6 @@ public final class TemplateHash {
             return array;
         }
         return node;
-    }
-
-    private static IntStream modes(JsonNode tree) {
-        return FileModes.FIELDS.stream()
-                .flatMap(field -> tree.findValues(field).stream())
-                .filter(JsonNode::isInt)
-                .mapToInt(JsonNode::intValue);
-    }
-
-    /** The same with the file modes as {@code da4ad3d} had them; changes the tree. */
-    private static JsonNode misread(JsonNode tree) {
-        for (String field : FileModes.FIELDS) {
-            for (JsonNode parent : tree.findParents(field)) {
-                JsonNode mode = parent.get(field);
-                if (mode.isInt()) {
-                    ((ObjectNode) parent).put(field, FileModes.misread(mode.intValue()));
-                }
-            }
-        }
-        return tree;
     }
 
     private static Map<String, JsonNode> fields(JsonNode node) {

@@ -36,7 +36,7 @@ public final class NewImage {
                 .map(own -> with(template, change.image(), each -> sameImage(each.getImage(), own.getImage())));
     }
 
-    /** As version {@code da4ad3d} did it: in one container only, whatever the others run. */
+    /** As format 1 did it: in one container only, whatever the others run. */
     public static Optional<PodTemplateSpec> inOne(PodTemplateSpec template, Change.Image change) {
         Problems unsaid = new Problems();
         return change.container()

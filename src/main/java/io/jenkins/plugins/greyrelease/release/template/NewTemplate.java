@@ -56,7 +56,7 @@ public final class NewTemplate {
         return found;
     }
 
-    /** The newest other revision in this cluster: the meaning of a rollback that {@code da4ad3d} began. */
+    /** The newest other revision in this cluster: the meaning of a rollback in format 1. */
     private static Optional<PodTemplateSpec> ownEarlier(Change.Earlier change, RevisionHistory past) {
         return past.before().stream()
                 .filter(each -> change.to()

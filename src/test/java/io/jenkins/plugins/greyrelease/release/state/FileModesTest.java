@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
+import io.jenkins.plugins.greyrelease.release.compat.FileModes;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
-import io.jenkins.plugins.greyrelease.release.state.FileModes;
+import io.jenkins.plugins.greyrelease.release.compat.FileModes;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Json;
@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /**
- * File modes of a Deployment's volumes that a release of version {@code da4ad3d} wrote wrongly: see {@link FileModes}.
+ * File modes of a Deployment's volumes that a release of format 1 wrote wrongly: see {@link FileModes}.
  *
  * @param release that is under way; empty: none is
  * @param changes such as {@code volume keys: 0004, it was 0770}

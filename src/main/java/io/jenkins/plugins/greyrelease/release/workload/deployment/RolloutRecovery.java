@@ -119,7 +119,7 @@ final class RolloutRecovery {
     }
 
     /**
-     * The new template as version {@code da4ad3d} made it, so that its releases can go on: a manifest replaced the
+     * The new template as format 1 made it, so that its releases can go on: a manifest replaced the
      * whole template, and a new image went to one container only.
      */
     private Optional<PodTemplateSpec> before(Deployment stable) {

@@ -1,9 +1,11 @@
-package io.jenkins.plugins.greyrelease.release.state;
+package io.jenkins.plugins.greyrelease.release.compat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Set;
 
 /**
- * File modes of volumes, as version {@code da4ad3d} misread them: of a number with a 0 in its middle that octal digits
+ * File modes of volumes, as format 1 misread them: of a number with a 0 in its middle that octal digits
  * follow, it kept those digits alone. 504, the mode 0770, became 4. It wrote what it had read, and its labels hold
  * hashes of it.
  */
@@ -31,8 +33,29 @@ public final class FileModes {
         return mode == 0 ? 0400 : 500 + mode;
     }
 
+    /** Whether a pod template has a mode for which {@link #mayBeMisread(int)} is true. */
+    public static boolean mayBeMisread(JsonNode tree) {
+        return FIELDS.stream()
+                .flatMap(field -> tree.findValues(field).stream())
+                .filter(JsonNode::isInt)
+                .anyMatch(mode -> mayBeMisread(mode.intValue()));
+    }
+
+    /** A pod template with the file modes as format 1 had them; changes the tree. */
+    public static JsonNode misread(JsonNode tree) {
+        for (String field : FIELDS) {
+            for (JsonNode parent : tree.findParents(field)) {
+                JsonNode mode = parent.get(field);
+                if (mode.isInt()) {
+                    ((ObjectNode) parent).put(field, misread(mode.intValue()));
+                }
+            }
+        }
+        return tree;
+    }
+
     /** The misread form of a mode; most modes stay the same. */
-    static int misread(int mode) {
+    public static int misread(int mode) {
         boolean spoiled = mode >= 100 && mode / 10 % 10 == 0 && mode % 10 < 8;
         return spoiled ? mode % 10 : mode;
     }
