@@ -67,14 +67,13 @@ public record RolloutContext(
     /** A cluster that has not begun and may. */
     public static RolloutContext ready(FleetMember member, ReleaseSpec spec, PreflightResult.Ready ready) {
         HasMetadata stable = ready.stable();
-        return untouched(
-                        member,
-                        WorkloadFields.selector(stable),
-                        Optional.of(ready.template()),
-                        Optional.of(WorkloadFields.template(stable)),
-                        ready.limits(),
-                        List.of())
+        RolloutProgress progress =
+                RolloutProgress.untouched(member.name(), ready.limits().desired());
+        return unlocked(member, WorkloadFields.selector(stable), ready.limits(), progress, List.of())
                 .with(
+                        ready.template(),
+                        Optional.of(WorkloadFields.template(stable)),
+                        false,
                         ready.unproven(),
                         UnappliedFields.of(spec.change(), stable, ready.limits().desired(), ready.autoscaler()),
                         ready.routes());
@@ -83,12 +82,13 @@ public record RolloutContext(
     /** A cluster that has not begun and may not, while the release is under way elsewhere. */
     public static RolloutContext refused(
             WorkloadStrategy strategy, FleetMember member, ReleaseSpec spec, PreflightResult.Refused no) {
-        return untouched(
+        PreflightResult.Limits limits =
+                no.stable().map(stable -> strategy.limits(spec, stable)).orElseGet(() -> noPods(spec));
+        return unlocked(
                 member,
                 no.stable().map(WorkloadFields::selector).orElse(new LabelSelector()),
-                Optional.empty(),
-                Optional.empty(),
-                no.stable().map(stable -> strategy.limits(spec, stable)).orElseGet(() -> noPods(spec)),
+                limits,
+                RolloutProgress.untouched(member.name(), limits.desired()),
                 no.problems());
     }
 
@@ -105,22 +105,26 @@ public record RolloutContext(
 
     /** A cluster that does not answer while the release rolls back in the others. Its state is unknown. */
     public static RolloutContext silent(FleetMember member, ReleaseSpec spec, String why) {
-        return new RolloutContext(
-                member,
-                new LabelSelector(),
-                Optional.empty(),
-                Optional.empty(),
-                noPods(spec),
-                RolloutProgress.unreachable(member.name()),
-                Optional.empty(),
-                CheckProgress.NONE,
-                false,
-                Optional.empty(),
-                false,
-                List.of(why),
-                List.of(),
-                UnappliedFields.NOTHING,
-                List.of());
+        return unlocked(
+                member, new LabelSelector(), noPods(spec), RolloutProgress.unreachable(member.name()), List.of(why));
+    }
+
+    /**
+     * A cluster that runs the new version and has no lock.
+     *
+     * @param before the previous template; empty if it is not in the history
+     * @param already whether it had that version before this release started
+     */
+    public static RolloutContext finished(
+            FleetMember member,
+            HasMetadata stable,
+            Optional<PodTemplateSpec> before,
+            PreflightResult.Limits limits,
+            boolean already,
+            UnappliedFields notApplied) {
+        RolloutProgress progress = RolloutProgress.finished(member.name(), limits.desired());
+        return unlocked(member, WorkloadFields.selector(stable), limits, progress, List.of())
+                .with(WorkloadFields.template(stable), before, already, List.of(), notApplied, List.of());
     }
 
     /** The highest batch that has started; 0: none. */
@@ -133,20 +137,20 @@ public record RolloutContext(
         return !refusal.isEmpty() && standing.unreachable();
     }
 
-    private static RolloutContext untouched(
+    /** A cluster without this release's lock, whose templates are not known. */
+    private static RolloutContext unlocked(
             FleetMember member,
             LabelSelector selector,
-            Optional<PodTemplateSpec> fresh,
-            Optional<PodTemplateSpec> old,
             PreflightResult.Limits limits,
+            RolloutProgress progress,
             List<String> refusal) {
         return new RolloutContext(
                 member,
                 selector,
-                fresh,
-                old,
+                Optional.empty(),
+                Optional.empty(),
                 limits,
-                RolloutProgress.untouched(member.name(), limits.desired()),
+                progress,
                 Optional.empty(),
                 CheckProgress.NONE,
                 false,
@@ -158,10 +162,29 @@ public record RolloutContext(
                 List.of());
     }
 
-    private RolloutContext with(List<String> remarks, UnappliedFields rest, List<String> changed) {
+    private RolloutContext with(
+            PodTemplateSpec wanted,
+            Optional<PodTemplateSpec> before,
+            boolean ranAlready,
+            List<String> warnings,
+            UnappliedFields unapplied,
+            List<String> changedRoutes) {
         return new RolloutContext(
-                member, selector, fresh, old, limits, standing, pods, check, already, pause, backAll, refusal, remarks,
-                rest, changed);
+                member,
+                selector,
+                Optional.of(wanted),
+                before,
+                limits,
+                standing,
+                pods,
+                check,
+                ranAlready,
+                pause,
+                backAll,
+                refusal,
+                warnings,
+                unapplied,
+                changedRoutes);
     }
 
     /** The new version in words, with the image references of this cluster. */

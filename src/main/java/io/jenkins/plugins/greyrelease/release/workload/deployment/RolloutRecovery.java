@@ -69,22 +69,8 @@ final class RolloutRecovery {
             Limits limits = DeploymentLimits.of(spec, stable, autoscalers);
             Optional<PodTemplateSpec> before = NewTemplate.of(
                     new ReleaseSpec.Change.Earlier(Optional.empty()), stable, facts.revisions(), new Problems());
-            return new RolloutContext(
-                    member,
-                    stable.getSpec().getSelector(),
-                    Optional.of(stable.getSpec().getTemplate()),
-                    before,
-                    limits,
-                    RolloutProgress.finished(cluster.name(), limits.desired()),
-                    Optional.empty(),
-                    CheckProgress.NONE,
-                    !byThisRelease,
-                    Optional.empty(),
-                    false,
-                    List.of(),
-                    List.of(),
-                    UnappliedFields.of(spec.change(), stable, limits.desired(), autoscalers),
-                    List.of());
+            UnappliedFields notApplied = UnappliedFields.of(spec.change(), stable, limits.desired(), autoscalers);
+            return RolloutContext.finished(member, stable, before, limits, !byThisRelease, notApplied);
         });
     }
 
