@@ -10,4 +10,10 @@
     <Class name="io.jenkins.plugins.greyrelease.kube.client.ClusterLogin$ServiceAccount"/>
     <Bug pattern="DMI_HARDCODED_ABSOLUTE_FILENAME"/>
   </Match>
+  <!-- It has all constants of its enum -->
+  <Match>
+    <Class name="io.jenkins.plugins.greyrelease.release.fleet.FleetTracker"/>
+    <Method name="reached"/>
+    <Bug pattern="SF_SWITCH_NO_DEFAULT"/>
+  </Match>
 </FindBugsFilter>
