@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
+import io.jenkins.plugins.greyrelease.simulator.controllers.PodQueries;
 import io.jenkins.plugins.greyrelease.simulator.gateway.SimulatedGateway;
 import java.time.Duration;
 import java.util.Map;
@@ -66,9 +67,7 @@ public final class AppWatch {
      * @param title what the report calls it: the name, or more where two apps share it
      */
     public static Optional<AppWatch> of(ApiServer server, String namespace, String app, String title, Scheduler time) {
-        return server.list(Kind.DEPLOYMENT, namespace, null).stream()
-                .filter(deployment -> deployment.getMetadata().getName().equals(app))
-                .findFirst()
+        return server.find(Kind.DEPLOYMENT, namespace, app)
                 .map(deployment -> new AppWatch(server, deployment, title, time));
     }
 
@@ -120,7 +119,7 @@ public final class AppWatch {
         int newReady = 0;
         for (Pod pod : pods.values()) {
             boolean old = oldHashes.contains(hash(pod));
-            boolean ready = serves(pod);
+            boolean ready = PodQueries.serves(pod);
             oldPods += old ? 1 : 0;
             oldReady += old && ready ? 1 : 0;
             newReady += !old && ready ? 1 : 0;
@@ -176,8 +175,7 @@ public final class AppWatch {
     }
 
     private void keep(Pod pod) {
-        String phase = pod.getStatus() == null ? "" : pod.getStatus().getPhase();
-        if (!"Succeeded".equals(phase) && !"Failed".equals(phase)) {
+        if (!PodQueries.isOver(pod)) {
             pods.put(pod.getMetadata().getName(), pod);
         }
     }
@@ -201,14 +199,5 @@ public final class AppWatch {
     private static String hash(Pod pod) {
         Map<String, String> labels = pod.getMetadata().getLabels();
         return labels == null ? "" : labels.getOrDefault(HASH, "");
-    }
-
-    private static boolean serves(Pod pod) {
-        return pod.getMetadata().getDeletionTimestamp() == null
-                && pod.getStatus() != null
-                && pod.getStatus().getConditions() != null
-                && pod.getStatus().getConditions().stream()
-                        .anyMatch(condition ->
-                                condition.getType().equals("Ready") && "True".equals(condition.getStatus()));
     }
 }

@@ -61,9 +61,7 @@ record RandomEdit(Type type, String route, Duration at) {
                 .findFirst()
                 .orElseThrow();
         JsonNode initial = spec(server.get(kind, NAMESPACE, parts[1]));
-        return () -> server.list(kind, NAMESPACE, null).stream()
-                .filter(each -> each.getMetadata().getName().equals(parts[1]))
-                .forEach(current -> apply(server, kind, current, initial));
+        return () -> server.find(kind, NAMESPACE, parts[1]).ifPresent(current -> apply(server, kind, current, initial));
     }
 
     private void apply(
@@ -105,8 +103,7 @@ record RandomEdit(Type type, String route, Duration at) {
     }
 
     private static void editPolicy(ApiServer server, PolicyKind policy, String name, String spec) {
-        if (server.list(policy.kind(), NAMESPACE, null).stream()
-                .anyMatch(each -> each.getMetadata().getName().equals(name))) {
+        if (server.find(policy.kind(), NAMESPACE, name).isPresent()) {
             patch(server, policy.kind(), name, yaml("{spec: " + spec + "}").toString());
         }
     }

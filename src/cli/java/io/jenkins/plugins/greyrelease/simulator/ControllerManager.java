@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.simulator;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -61,23 +62,17 @@ public final class ControllerManager {
     public ControllerManager(SimulatedApi api, Scheduler time, RandomGenerator random, ImageBehaviours images) {
         this.time = time;
         ControllerContext context = new ControllerContext(
-                api,
-                time,
-                view(new ControllerCache<>(api.informer(Kind.DEPLOYMENT))),
-                view(new ControllerCache<>(api.informer(Kind.REPLICA_SET))),
-                view(new ControllerCache<>(api.informer(Kind.POD))));
-        ControllerCache<Service> services = view(new ControllerCache<>(api.informer(Kind.SERVICE)));
+                api, time, view(api, Kind.DEPLOYMENT), view(api, Kind.REPLICA_SET), view(api, Kind.POD));
+        ControllerCache<Service> services = view(api, Kind.SERVICE);
         controllers.add(new DeploymentController(context, () -> THINKS));
         controllers.add(new ReplicaSetController(context, () -> THINKS));
         controllers.add(new EndpointsController(context, services, () -> ENDPOINTS_THINK));
-        controllers.add(
-                new DisruptionController(context, view(new ControllerCache<>(api.informer(Kind.PDB))), () -> THINKS));
-        ControllerCache<HorizontalPodAutoscaler> hpas = view(new ControllerCache<>(api.informer(Kind.HPA)));
+        controllers.add(new DisruptionController(context, view(api, Kind.PDB), () -> THINKS));
+        ControllerCache<HorizontalPodAutoscaler> hpas = view(api, Kind.HPA);
         metrics = new MetricsServer(context, load);
         controllers.add(new HpaController(context, hpas, load));
-        controllers.add(new KedaController(
-                context, view(new ControllerCache<>(api.informer(Kind.SCALED_OBJECT))), hpas, () -> THINKS));
-        controllers.add(new JobController(context, view(new ControllerCache<>(api.informer(Kind.JOB))), () -> THINKS));
+        controllers.add(new KedaController(context, view(api, Kind.SCALED_OBJECT), hpas, () -> THINKS));
+        controllers.add(new JobController(context, view(api, Kind.JOB), () -> THINKS));
         new PodScheduler(api, time, new SplittableRandom(random.nextLong()));
         kubelet = new Kubelet(api, time, new SplittableRandom(random.nextLong()), images);
         controllers.add(new NodeLifecycle(context, kubelet, () -> THINKS));
@@ -150,7 +145,8 @@ public final class ControllerManager {
         });
     }
 
-    private <V extends ControllerCache<?>> V view(V view) {
+    private <T extends HasMetadata> ControllerCache<T> view(SimulatedApi api, Kind<T> kind) {
+        ControllerCache<T> view = new ControllerCache<>(api.informer(kind));
         views.add(view);
         return view;
     }

@@ -10,13 +10,13 @@ import io.jenkins.plugins.greyrelease.simulator.apiserver.Seeding;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedClusterPort;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
 import io.jenkins.plugins.greyrelease.simulator.controllers.DisruptionEvictions;
+import io.jenkins.plugins.greyrelease.simulator.controllers.deployment.DeploymentStatusWriter;
 import io.jenkins.plugins.greyrelease.simulator.controllers.node.ImageBehaviours;
 import io.jenkins.plugins.greyrelease.simulator.controllers.node.SimulatedNodes;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultyCluster;
 import io.jenkins.plugins.greyrelease.simulator.service.PodLoads;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -122,12 +122,6 @@ public final class SimulatedCluster {
     }
 
     private static boolean settled(Deployment deployment) {
-        int wanted = Objects.requireNonNullElse(deployment.getSpec().getReplicas(), 1);
-        var status = deployment.getStatus();
-        return status != null
-                && deployment.getMetadata().getGeneration().equals(status.getObservedGeneration())
-                && Objects.requireNonNullElse(status.getAvailableReplicas(), 0) == wanted
-                && Objects.requireNonNullElse(status.getUpdatedReplicas(), 0) == wanted
-                && Objects.requireNonNullElse(status.getReplicas(), 0) == wanted;
+        return deployment.getStatus() != null && DeploymentStatusWriter.isComplete(deployment, deployment.getStatus());
     }
 }

@@ -3,17 +3,16 @@ package io.jenkins.plugins.greyrelease.cli.bench;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
-import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.simulator.controllers.deployment.DeploymentStatusWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -100,14 +99,7 @@ final class BenchApps {
     }
 
     private static boolean isSettled(Deployment deployment) {
-        DeploymentStatus status = deployment.getStatus();
-        Integer wanted = deployment.getSpec().getReplicas();
-        return status != null
-                && Objects.equals(
-                        status.getObservedGeneration(), deployment.getMetadata().getGeneration())
-                && Objects.equals(status.getReplicas(), wanted)
-                && Objects.equals(status.getUpdatedReplicas(), wanted)
-                && Objects.equals(status.getAvailableReplicas(), wanted);
+        return deployment.getStatus() != null && DeploymentStatusWriter.isComplete(deployment, deployment.getStatus());
     }
 
     private <T> void all(List<CompletableFuture<T>> calls) {

@@ -3,7 +3,6 @@ package io.jenkins.plugins.greyrelease.rehearsal.invariants;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -13,6 +12,7 @@ import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedApi;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
+import io.jenkins.plugins.greyrelease.simulator.controllers.OwnerReferences;
 import io.jenkins.plugins.greyrelease.simulator.controllers.PodQueries;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +88,7 @@ final class AppPods {
         boolean isolated = !going
                 && Selector.matches(selector, before.getMetadata().getLabels())
                 && !Selector.matches(selector, after.getMetadata().getLabels());
-        if (isolated || !scaledAway && !byUs && (going || !isReady(after))) {
+        if (isolated || !scaledAway && !byUs && (going || !PodQueries.isReady(after))) {
             lost.addLast(new Lost(time.elapsed(), owner(before)));
         }
     }
@@ -137,24 +137,15 @@ final class AppPods {
     }
 
     private boolean isAvailable(Pod pod) {
-        if (pod.getMetadata().getDeletionTimestamp() != null || !isReady(pod)) {
+        if (!PodQueries.serves(pod)) {
             return false;
         }
-        Instant since = ApiTimes.parse(ready(pod).getLastTransitionTime());
+        Instant since = ApiTimes.parse(PodQueries.condition(pod, "Ready").getLastTransitionTime());
         return !since.plus(app.minReady()).isAfter(time.now());
     }
 
-    static boolean isReady(Pod pod) {
-        PodCondition ready = ready(pod);
-        return ready != null && "True".equals(ready.getStatus());
-    }
-
-    private static PodCondition ready(Pod pod) {
-        return PodQueries.condition(pod, "Ready");
-    }
-
     private static String owner(Pod pod) {
-        OwnerReference owner = AppView.controllerOf(pod);
+        OwnerReference owner = OwnerReferences.controllerOf(pod);
         return owner == null ? "" : owner.getUid();
     }
 }

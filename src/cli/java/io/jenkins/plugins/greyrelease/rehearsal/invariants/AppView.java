@@ -1,17 +1,16 @@
 package io.jenkins.plugins.greyrelease.rehearsal.invariants;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.jenkins.plugins.greyrelease.hpa.AutoscalerFreeze;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
-import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedApi;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
@@ -257,10 +256,6 @@ final class AppView {
         return labels == null ? null : labels.get(name);
     }
 
-    static OwnerReference controllerOf(HasMetadata object) {
-        return Workloads.controller(object.getMetadata()).orElse(null);
-    }
-
     /** A template without the hash that a controller adds. */
     static PodTemplateSpec plain(PodTemplateSpec template) {
         Map<String, String> labels = template.getMetadata().getLabels();
@@ -280,5 +275,10 @@ final class AppView {
     private boolean matches(PodTemplateSpec template) {
         return Selector.matches(
                 first.getSpec().getSelector(), template.getMetadata().getLabels());
+    }
+
+    static boolean isFrozen(HasMetadata object) {
+        Map<String, String> annotations = object.getMetadata().getAnnotations();
+        return annotations != null && annotations.containsKey(AutoscalerFreeze.ORIGINALS);
     }
 }

@@ -3,7 +3,6 @@ package io.jenkins.plugins.greyrelease.rehearsal.invariants;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
-import io.jenkins.plugins.greyrelease.hpa.AutoscalerFreeze;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
 
@@ -25,10 +24,10 @@ final class AutoscalerInvariant implements Invariant {
     }
 
     @Override
-    public void changed(AppView app, StoredChange<?> change, Violations violations) {
+    public void changed(AppView app, StoredChange<?> change, Report violations) {
         boolean ours = app.byUs() && change.before() instanceof Deployment && change.after() instanceof Deployment;
         HorizontalPodAutoscaler hpa =
-                ours ? app.hpa().filter(each -> !frozen(each)).orElse(null) : null;
+                ours ? app.hpa().filter(each -> !AppView.isFrozen(each)).orElse(null) : null;
         if (hpa == null) {
             return;
         }
@@ -38,26 +37,17 @@ final class AutoscalerInvariant implements Invariant {
         int max = hpa.getSpec().getMaxReplicas();
         if (app.isStable(written)) {
             if (more < 0) {
-                violations.add(
-                        this, app.cluster(), CapacityInvariant.said(change) + " while " + named(hpa) + " works on it");
+                violations.add(CapacityInvariant.said(change) + " while " + named(hpa) + " works on it");
             }
         } else if (more > 0 && "canary".equals(AppView.label(written, ReleaseLabels.TRACK))) {
             int together = app.deployments().stream()
                     .mapToInt(each -> each.getSpec().getReplicas())
                     .sum();
             if (together > max) {
-                violations.add(
-                        this,
-                        app.cluster(),
-                        CapacityInvariant.said(change) + " makes " + together + " pods, " + named(hpa) + " allows "
-                                + max);
+                violations.add(CapacityInvariant.said(change) + " makes " + together + " pods, " + named(hpa)
+                        + " allows " + max);
             }
         }
-    }
-
-    private static boolean frozen(HorizontalPodAutoscaler hpa) {
-        return hpa.getMetadata().getAnnotations() != null
-                && hpa.getMetadata().getAnnotations().containsKey(AutoscalerFreeze.ORIGINALS);
     }
 
     private static String named(HasMetadata hpa) {

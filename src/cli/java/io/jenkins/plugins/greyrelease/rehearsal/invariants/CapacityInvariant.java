@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
+import io.jenkins.plugins.greyrelease.simulator.controllers.OwnerReferences;
+import io.jenkins.plugins.greyrelease.simulator.controllers.PodQueries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +35,7 @@ final class CapacityInvariant implements Invariant {
     }
 
     @Override
-    public void changed(AppView app, StoredChange<?> change, Violations violations) {
+    public void changed(AppView app, StoredChange<?> change, Report violations) {
         if (!app.byUs() || "create".equals(change.verb())) {
             return;
         }
@@ -53,8 +55,8 @@ final class CapacityInvariant implements Invariant {
      * We take pods only for the drain of a node, and those that are ready only with a claim on the Deployment: never
      * below what a release under way must keep, otherwise never more than the usual half.
      */
-    private void took(AppView app, Pod pod, Violations violations) {
-        if (!AppPods.isReady(pod)) {
+    private void took(AppView app, Pod pod, Report violations) {
+        if (!PodQueries.isReady(pod)) {
             return;
         }
         String said = "grey-release took pod " + pod.getMetadata().getName();
@@ -65,38 +67,29 @@ final class CapacityInvariant implements Invariant {
                 .filter(each -> AppView.label(each, ReleaseLabels.RELEASE) != null)
                 .isPresent();
         if (!claimed) {
-            violations.add(
-                    this,
-                    app.cluster(),
-                    said + " without a claim on deployment/" + app.app().name());
+            violations.add(said + " without a claim on deployment/" + app.app().name());
         }
         int after = keeps(app, app.pods().availableOrJustLost(), null);
         int floor = released ? app.app().floor(app.desired()) : app.desired() / 2;
         if (after < floor && (released || app.unbudgeted())) {
-            violations.add(
-                    this,
-                    app.cluster(),
-                    said + ", which leaves " + after + " available pods of " + app.desired() + ", at least " + floor
-                            + " must stay");
+            violations.add(said + ", which leaves " + after + " available pods of " + app.desired() + ", at least "
+                    + floor + " must stay");
         }
     }
 
-    private void judge(AppView app, StoredChange<?> change, Violations violations) {
+    private void judge(AppView app, StoredChange<?> change, Report violations) {
         Map<String, Integer> now = app.pods().available();
         int before = keeps(app, now, change.before());
         boolean lowers = keeps(app, now, null) < before;
         int after = keeps(app, app.pods().availableOrJustLost(), null);
         int floor = app.app().floor(app.desired());
         if (lowers && after < floor) {
-            violations.add(
-                    this,
-                    app.cluster(),
-                    said(change) + " leaves " + after + " available pods of " + app.desired() + " (before: " + before
-                            + "), at least " + floor + " must stay");
+            violations.add(said(change) + " leaves " + after + " available pods of " + app.desired() + " (before: "
+                    + before + "), at least " + floor + " must stay");
         }
     }
 
-    private void desired(AppView app, StoredChange<?> change, Violations violations) {
+    private void desired(AppView app, StoredChange<?> change, Report violations) {
         if (!(change.before() instanceof Deployment before)
                 || !(change.after() instanceof Deployment after)
                 || !app.isStable(after)) {
@@ -105,11 +98,8 @@ final class CapacityInvariant implements Invariant {
         String was = AppView.label(before, ReleaseLabels.DESIRED);
         String is = AppView.label(after, ReleaseLabels.DESIRED);
         if (is != null && !is.equals(was) && !is.equals(String.valueOf(app.desired())) && !app.scaledByOthers()) {
-            violations.add(
-                    this,
-                    app.cluster(),
-                    said(change) + " takes " + is + " pods as desired instead of " + app.desired()
-                            + ", although nobody scaled");
+            violations.add(said(change) + " takes " + is + " pods as desired instead of " + app.desired()
+                    + ", although nobody scaled");
         }
     }
 
@@ -148,7 +138,7 @@ final class CapacityInvariant implements Invariant {
         Map<String, Integer> kept = new TreeMap<>();
         for (HasMetadata each : with(app.replicaSets(), instead)) {
             String uid = each.getMetadata().getUid();
-            OwnerReference owner = AppView.controllerOf(each);
+            OwnerReference owner = OwnerReferences.controllerOf(each);
             int mine = Math.min(available.getOrDefault(uid, 0), replicas(each));
             kept.merge(owner == null ? uid : owner.getUid(), mine, Integer::sum);
             if (owner == null) {

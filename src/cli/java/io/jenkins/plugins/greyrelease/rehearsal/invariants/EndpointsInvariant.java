@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.rehearsal.invariants.routing.Rule;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.GarbageCollector;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
+import io.jenkins.plugins.greyrelease.simulator.controllers.PodQueries;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -32,13 +33,13 @@ final class EndpointsInvariant implements TrafficInvariant {
     }
 
     @Override
-    public void written(TrafficView view, TrafficView.Write write, Violations violations) {
+    public void written(TrafficView view, TrafficView.Write write, Report violations) {
         if (view.isRecent(disturbedAt)) {
             return;
         }
         TrafficObject object = write.object();
         if (object.isService() && isPinned(view, object) && isEmptyVersion(write.apps(), object.selector())) {
-            report(view, violations, "the " + write.description() + " selects a version that has no ready pods");
+            violations.add("the " + write.description() + " selects a version that has no ready pods");
         }
         for (Rule.Destination destination : object.destinations()) {
             double before = write.before().get(object.key()).stream()
@@ -48,18 +49,15 @@ final class EndpointsInvariant implements TrafficInvariant {
                     .max()
                     .orElse(0);
             if (destination.share() > before + 1e-9 && lacksEndpoints(view, write.apps(), destination)) {
-                report(
-                        view,
-                        violations,
-                        "the " + write.description() + " sends requests to service/" + destination.service()
-                                + ", which has no endpoints");
+                violations.add("the " + write.description() + " sends requests to service/" + destination.service()
+                        + ", which has no endpoints");
                 return;
             }
         }
     }
 
     @Override
-    public void changed(TrafficView view, StoredChange<?> change, Violations violations) {
+    public void changed(TrafficView view, StoredChange<?> change, Report violations) {
         if (change.object() instanceof Deployment && !change.verb().equals("status")) {
             if (!Set.of(ReleaseLabels.MANAGER, "deployment-controller", GarbageCollector.WHO)
                     .contains(change.who())) {
@@ -74,24 +72,21 @@ final class EndpointsInvariant implements TrafficInvariant {
         }
     }
 
-    private void scaledDown(TrafficView view, Pod pod, Violations violations) {
+    private void scaledDown(TrafficView view, Pod pod, Report violations) {
         for (TrafficObject service : view.current().objects()) {
             boolean inUse = service.isService()
                     && NamespaceApps.selects(
                             service.selector(), pod.getMetadata().getLabels())
                     && (isPinned(view, service) || service.isGenerated() && isRouted(view, service));
             if (inUse && isEmptyVersion(view.apps(), service.selector())) {
-                report(
-                        view,
-                        violations,
-                        "pod/" + pod.getMetadata().getName() + " was the last endpoint of service/" + service.name()
-                                + ", which still receives requests");
+                violations.add("pod/" + pod.getMetadata().getName() + " was the last endpoint of service/"
+                        + service.name() + ", which still receives requests");
             }
         }
     }
 
     private static boolean serves(Pod pod) {
-        return pod != null && pod.getMetadata().getDeletionTimestamp() == null && AppPods.isReady(pod);
+        return pod != null && PodQueries.serves(pod);
     }
 
     private static boolean isRouted(TrafficView view, TrafficObject service) {
@@ -136,9 +131,5 @@ final class EndpointsInvariant implements TrafficInvariant {
                 .flatMap(slice -> slice.getEndpoints().stream())
                 .anyMatch(
                         endpoint -> Boolean.TRUE.equals(endpoint.getConditions().getReady()));
-    }
-
-    private void report(TrafficView view, Violations violations, String message) {
-        violations.add(name(), view.api().cluster(), message);
     }
 }

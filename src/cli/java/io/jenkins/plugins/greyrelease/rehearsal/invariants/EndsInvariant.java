@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.jenkins.plugins.greyrelease.hpa.AutoscalerFreeze;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.simulator.controllers.OwnerReferences;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,17 +31,17 @@ final class EndsInvariant implements Invariant {
     }
 
     @Override
-    public void ended(AppView app, Violations violations) {
+    public void ended(AppView app, Report violations) {
         if (app.changedByUs()) {
             objects(app, violations);
         }
         leases(app, violations);
     }
 
-    private void objects(AppView app, Violations violations) {
+    private void objects(AppView app, Report violations) {
         app.stable().ifPresentOrElse(stable -> stable(app, stable, violations), () -> {
             if (!app.deletedByOthers()) {
-                violations.add(this, app.cluster(), "deployment/" + app.app().name() + " is gone");
+                violations.add("deployment/" + app.app().name() + " is gone");
             }
         });
         for (Deployment each : app.deployments()) {
@@ -49,85 +50,76 @@ final class EndsInvariant implements Invariant {
         app.hpa().ifPresent(hpa -> autoscaler(app, hpa, violations));
     }
 
-    private void leases(AppView app, Violations violations) {
+    private void leases(AppView app, Report violations) {
         for (Lease each : app.api().list(Kind.LEASE, app.app().namespace(), null)) {
             boolean mine = each.getMetadata()
                     .getName()
                     .equals(ReleaseLabels.MANAGER + "-" + app.app().name());
             String holder = each.getSpec() == null ? null : each.getSpec().getHolderIdentity();
             if (mine && holder != null && !holder.isEmpty()) {
-                violations.add(
-                        this, app.cluster(), "lease/" + each.getMetadata().getName() + " is still held by " + holder);
+                violations.add("lease/" + each.getMetadata().getName() + " is still held by " + holder);
             }
         }
     }
 
-    private void stable(AppView app, Deployment stable, Violations violations) {
+    private void stable(AppView app, Deployment stable, Report violations) {
         String named = "deployment/" + app.app().name();
         if (!stable.getMetadata().getUid().equals(app.first().getMetadata().getUid())) {
             if (!app.deletedByOthers()) {
-                violations.add(this, app.cluster(), named + " is another one than it was: its UID changed");
+                violations.add(named + " is another one than it was: its UID changed");
             }
             return;
         }
         boolean paused = Boolean.TRUE.equals(stable.getSpec().getPaused());
         if (paused && !app.editedByOthers()) {
-            violations.add(this, app.cluster(), named + " is still paused");
+            violations.add(named + " is still paused");
         }
         if (stable.getSpec().getReplicas() != app.desired()
                 && !app.scaledByOthers()
                 && app.hpa().isEmpty()) {
-            violations.add(
-                    this,
-                    app.cluster(),
-                    named + " wants " + stable.getSpec().getReplicas() + " pods, desired are " + app.desired());
+            violations.add(named + " wants " + stable.getSpec().getReplicas() + " pods, desired are " + app.desired());
         }
         for (ReplicaSet each : app.replicaSets()) {
             replicaSet(app, stable, each, violations);
         }
     }
 
-    private void replicaSet(AppView app, Deployment stable, ReplicaSet set, Violations violations) {
+    private void replicaSet(AppView app, Deployment stable, ReplicaSet set, Report violations) {
         String named = "replicaset/" + set.getMetadata().getName();
-        OwnerReference owner = AppView.controllerOf(set);
+        OwnerReference owner = OwnerReferences.controllerOf(set);
         if (owner == null || !owner.getUid().equals(stable.getMetadata().getUid())) {
-            violations.add(
-                    this,
-                    app.cluster(),
-                    named + " belongs to " + (owner == null ? "nobody" : owner.getName()) + ", not to deployment/"
-                            + app.app().name());
+            violations.add(named + " belongs to " + (owner == null ? "nobody" : owner.getName())
+                    + ", not to deployment/" + app.app().name());
         }
         Map<String, String> annotations = set.getMetadata().getAnnotations();
         if (annotations != null && annotations.containsKey(ReleaseLabels.PARKED)) {
-            violations.add(this, app.cluster(), named + " is still parked");
+            violations.add(named + " is still parked");
         }
         boolean old = !AppView.plain(set.getSpec().getTemplate())
                 .equals(AppView.plain(stable.getSpec().getTemplate()));
         if (old && set.getSpec().getReplicas() > 0) {
             violations.add(
-                    this,
-                    app.cluster(),
                     named + " of another template still wants " + set.getSpec().getReplicas() + " pods");
         }
     }
 
-    private void leftLabels(AppView app, Deployment deployment, Violations violations) {
+    private void leftLabels(AppView app, Deployment deployment, Report violations) {
         String named = "deployment/" + deployment.getMetadata().getName();
         if ("canary".equals(AppView.label(deployment, ReleaseLabels.TRACK))) {
-            violations.add(this, app.cluster(), "canary " + named + " is still there");
+            violations.add("canary " + named + " is still there");
             return;
         }
         List<String> left = ours(deployment);
         if (!left.isEmpty()) {
-            violations.add(this, app.cluster(), named + " still carries " + left);
+            violations.add(named + " still carries " + left);
         }
     }
 
-    private void autoscaler(AppView app, HorizontalPodAutoscaler hpa, Violations violations) {
+    private void autoscaler(AppView app, HorizontalPodAutoscaler hpa, Report violations) {
         String named = Kind.HPA.named(hpa.getMetadata().getName());
         Map<String, String> annotations = hpa.getMetadata().getAnnotations();
         if (annotations != null && annotations.containsKey(AutoscalerFreeze.ORIGINALS)) {
-            violations.add(this, app.cluster(), named + " is still frozen");
+            violations.add(named + " is still frozen");
             return;
         }
         boolean same = app.firstHpa()
@@ -135,7 +127,7 @@ final class EndsInvariant implements Invariant {
                         && Objects.equals(first.getMetadata().getAnnotations(), annotations))
                 .orElse(true);
         if (!same && !app.editedByOthers()) {
-            violations.add(this, app.cluster(), named + " is not as it was before the release");
+            violations.add(named + " is not as it was before the release");
         }
     }
 

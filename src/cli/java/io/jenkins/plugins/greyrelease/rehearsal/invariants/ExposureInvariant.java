@@ -46,7 +46,7 @@ final class ExposureInvariant implements Invariant {
     }
 
     @Override
-    public void changed(AppView app, StoredChange<?> change, Violations violations) {
+    public void changed(AppView app, StoredChange<?> change, Report violations) {
         if (!app.byUs() || !(change.after() instanceof Deployment written)) {
             return;
         }
@@ -61,7 +61,7 @@ final class ExposureInvariant implements Invariant {
      * To go to the new version altogether, the last batch that ran must have been approved; a rollback needs no
      * approval.
      */
-    private void promoted(AppView app, StoredChange<?> change, Deployment stable, Violations violations) {
+    private void promoted(AppView app, StoredChange<?> change, Deployment stable, Report violations) {
         String promote = ReleasePhase.PROMOTE.label();
         boolean begins = promote.equals(AppView.label(stable, ReleaseLabels.PHASE))
                 && (change.before() == null || !promote.equals(AppView.label(change.before(), ReleaseLabels.PHASE)));
@@ -74,11 +74,8 @@ final class ExposureInvariant implements Invariant {
                 .orElse(0);
         int may = permitted(app);
         if (may <= Math.max(1, last) && !(app.desired() == 0 && approvedElsewhere(app))) {
-            violations.add(
-                    this,
-                    app.cluster(),
-                    CapacityInvariant.said(change) + " promotes after batch " + last + ", approved are batches up to "
-                            + (may - 1));
+            violations.add(CapacityInvariant.said(change) + " promotes after batch " + last
+                    + ", approved are batches up to " + (may - 1));
         }
     }
 
@@ -101,25 +98,20 @@ final class ExposureInvariant implements Invariant {
                 .map(Container::getImage);
     }
 
-    private void canary(AppView app, StoredChange<?> change, Deployment canary, Violations violations) {
+    private void canary(AppView app, StoredChange<?> change, Deployment canary, Report violations) {
         int replicas = canary.getSpec().getReplicas();
         int allowed = number(canary, ReleaseLabels.ALLOWED);
         boolean grows = change.before() == null
                 || replicas > ((Deployment) change.before()).getSpec().getReplicas();
         if (grows && replicas > allowed) {
-            violations.add(
-                    this,
-                    app.cluster(),
-                    CapacityInvariant.said(change) + " wants " + replicas + " canary pods, the batch allows "
-                            + allowed);
+            violations.add(CapacityInvariant.said(change) + " wants " + replicas + " canary pods, the batch allows "
+                    + allowed);
         }
         int batch = number(canary, ReleaseLabels.BATCH);
         int may = permitted(app);
         boolean begins = change.before() == null || batch > number((Deployment) change.before(), ReleaseLabels.BATCH);
         if (begins && batch > may) {
             violations.add(
-                    this,
-                    app.cluster(),
                     CapacityInvariant.said(change) + " is in batch " + batch + ", approved are batches up to " + may);
         }
     }

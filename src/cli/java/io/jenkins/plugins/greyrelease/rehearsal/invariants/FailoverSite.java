@@ -16,9 +16,7 @@ import java.util.stream.Stream;
 record FailoverSite(SimulatedApi api, String namespace, String name) {
 
     Optional<Deployment> deployment() {
-        return api.list(Kind.DEPLOYMENT, namespace, null).stream()
-                .filter(app -> app.getMetadata().getName().equals(name))
-                .findFirst();
+        return api.find(Kind.DEPLOYMENT, namespace, name);
     }
 
     Optional<HorizontalPodAutoscaler> hpa() {

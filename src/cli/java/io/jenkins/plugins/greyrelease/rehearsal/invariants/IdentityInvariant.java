@@ -23,7 +23,7 @@ final class IdentityInvariant implements Invariant {
     }
 
     @Override
-    public void changed(AppView app, StoredChange<?> change, Violations violations) {
+    public void changed(AppView app, StoredChange<?> change, Report violations) {
         if (!app.byUs()
                 || !(change.after() instanceof Deployment written)
                 || !"canary".equals(AppView.label(written, ReleaseLabels.TRACK))) {
@@ -38,11 +38,8 @@ final class IdentityInvariant implements Invariant {
                 .toList();
         List<String> known = images.putIfAbsent(app.app().name() + "/" + release + "/" + mode, these);
         if (known != null && !known.equals(these)) {
-            violations.add(
-                    this,
-                    app.cluster(),
-                    CapacityInvariant.said(change) + ": release " + release + " brings " + these
-                            + ", elsewhere it brought " + known);
+            violations.add(CapacityInvariant.said(change) + ": release " + release + " brings " + these
+                    + ", elsewhere it brought " + known);
         }
     }
 

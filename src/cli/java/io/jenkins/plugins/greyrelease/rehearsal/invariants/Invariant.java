@@ -9,8 +9,8 @@ interface Invariant {
     String name();
 
     /** A change was stored; {@code app} shows the cluster with the change in it. */
-    default void changed(AppView app, StoredChange<?> change, Violations violations) {}
+    default void changed(AppView app, StoredChange<?> change, Report violations) {}
 
     /** The rehearsal is over, and this cluster counts as ended. */
-    default void ended(AppView app, Violations violations) {}
+    default void ended(AppView app, Report violations) {}
 }

@@ -152,7 +152,7 @@ public final class Invariants {
     }
 
     private void ended(AppView app) {
-        all.forEach(each -> each.ended(app, violations));
+        all.forEach(each -> each.ended(app, violations.of(each.name(), app.cluster())));
         traffic.get(app.api()).get(app.app().namespace()).ended(violations);
     }
 
@@ -177,7 +177,7 @@ public final class Invariants {
         view.see(change);
         if (view.concerns(change)) {
             for (Invariant each : all) {
-                each.changed(view, change, violations);
+                each.changed(view, change, violations.of(each.name(), view.cluster()));
             }
             view.took(change);
         }

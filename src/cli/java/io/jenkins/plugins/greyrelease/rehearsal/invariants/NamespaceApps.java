@@ -9,6 +9,8 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedApi;
+import io.jenkins.plugins.greyrelease.simulator.controllers.OwnerReferences;
+import io.jenkins.plugins.greyrelease.simulator.controllers.PodQueries;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,19 +50,19 @@ final class NamespaceApps {
             }
         }
         for (Pod pod : api.list(Kind.POD, namespace, null)) {
-            OwnerReference owner = AppView.controllerOf(pod);
+            OwnerReference owner = OwnerReferences.controllerOf(pod);
             if (pod.getMetadata().getDeletionTimestamp() == null) {
                 String app = owner == null ? name(pod) : appOfSet.getOrDefault(owner.getUid(), owner.getName());
                 Map<String, String> labels =
                         Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of());
-                members.add(new Member(app, labels, AppPods.isReady(pod)));
+                members.add(new Member(app, labels, PodQueries.isReady(pod)));
             }
         }
     }
 
     /** The ReplicaSet of a canary, which has no owner during the hand-over, is found by the app's selector. */
     private String appOf(ReplicaSet set) {
-        OwnerReference owner = AppView.controllerOf(set);
+        OwnerReference owner = OwnerReferences.controllerOf(set);
         if (owner != null && deployments.containsKey(owner.getName())) {
             return owner.getName();
         }

@@ -3,7 +3,6 @@ package io.jenkins.plugins.greyrelease.rehearsal.invariants;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
-import io.jenkins.plugins.greyrelease.hpa.AutoscalerFreeze;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
 import java.util.Map;
@@ -30,11 +29,11 @@ final class NotAloneInvariant implements Invariant {
     }
 
     @Override
-    public void changed(AppView app, StoredChange<?> change, Violations violations) {
+    public void changed(AppView app, StoredChange<?> change, Report violations) {
         if (change.before() == null || change.after() == null || "status".equals(change.verb())) {
             return;
         }
-        if (app.byUs() && !frozen(change.before()) && frozen(change.after())) {
+        if (app.byUs() && !AppView.isFrozen(change.before()) && AppView.isFrozen(change.after())) {
             // A freeze keeps what it covers; the thaw is judged by what somebody else had written.
             return;
         }
@@ -49,12 +48,7 @@ final class NotAloneInvariant implements Invariant {
         });
     }
 
-    private static boolean frozen(HasMetadata object) {
-        Map<String, String> annotations = object.getMetadata().getAnnotations();
-        return annotations != null && annotations.containsKey(AutoscalerFreeze.ORIGINALS);
-    }
-
-    private void judge(AppView app, StoredChange<?> change, String field, Object is, Violations violations) {
+    private void judge(AppView app, StoredChange<?> change, String field, Object is, Report violations) {
         boolean released = app.stable()
                 .map(each -> AppView.label(each, ReleaseLabels.RELEASE) != null)
                 .orElse(false);
@@ -66,11 +60,8 @@ final class NotAloneInvariant implements Invariant {
         }
         Object lastTheirs = theirs.remove(field);
         if (lastTheirs != null && !lastTheirs.equals(String.valueOf(is))) {
-            violations.add(
-                    this,
-                    app.cluster(),
-                    CapacityInvariant.said(change) + " overwrites what somebody else had written: "
-                            + field.substring(field.indexOf(' ') + 1));
+            violations.add(CapacityInvariant.said(change) + " overwrites what somebody else had written: "
+                    + field.substring(field.indexOf(' ') + 1));
         }
     }
 

@@ -20,7 +20,7 @@ final class OneReleaseInvariant implements Invariant {
     }
 
     @Override
-    public void changed(AppView app, StoredChange<?> change, Violations violations) {
+    public void changed(AppView app, StoredChange<?> change, Report violations) {
         if (!app.byUs() || !(change.after() instanceof Deployment written)) {
             return;
         }
@@ -31,18 +31,15 @@ final class OneReleaseInvariant implements Invariant {
         Set<String> releases = new TreeSet<>();
         app.canaries().forEach(each -> releases.add(String.valueOf(AppView.label(each, ReleaseLabels.RELEASE))));
         if (releases.size() > 1) {
-            violations.add(this, app.cluster(), "canaries of releases " + releases + " at the same time");
+            violations.add("canaries of releases " + releases + " at the same time");
         }
         String mine = AppView.label(written, ReleaseLabels.RELEASE);
         String lock = app.stable()
                 .map(each -> AppView.label(each, ReleaseLabels.RELEASE))
                 .orElse(mine);
         if (mine != null && !mine.equals(lock)) {
-            violations.add(
-                    this,
-                    app.cluster(),
-                    CapacityInvariant.said(change) + " for release " + mine + " while the lock is held by "
-                            + (lock == null ? "nobody" : lock));
+            violations.add(CapacityInvariant.said(change) + " for release " + mine + " while the lock is held by "
+                    + (lock == null ? "nobody" : lock));
         }
     }
 }

@@ -20,10 +20,8 @@ final class OtherAppsInvariant implements TrafficInvariant {
     }
 
     @Override
-    public void written(TrafficView view, TrafficView.Write write, Violations violations) {
-        problem(view, write)
-                .ifPresent(problem ->
-                        violations.add(name(), view.api().cluster(), "the " + write.description() + " " + problem));
+    public void written(TrafficView view, TrafficView.Write write, Report violations) {
+        problem(view, write).ifPresent(problem -> violations.add("the " + write.description() + " " + problem));
     }
 
     private static Optional<String> problem(TrafficView view, TrafficView.Write write) {

@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedApi;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
+import io.jenkins.plugins.greyrelease.simulator.controllers.OwnerReferences;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,7 +49,7 @@ final class OtherWorkloadsInvariant {
     /** The Deployment whose pods the change affects; empty if the change needs no check. */
     private static Optional<String> deployment(StoredChange<?> change) {
         if (change.before() instanceof ReplicaSet set) {
-            return Optional.ofNullable(AppView.controllerOf(set)).map(OwnerReference::getName);
+            return Optional.ofNullable(OwnerReferences.controllerOf(set)).map(OwnerReference::getName);
         }
         if (change.before() instanceof Deployment before && !isReleased(before)) {
             boolean keepsSpec = change.after() instanceof Deployment after

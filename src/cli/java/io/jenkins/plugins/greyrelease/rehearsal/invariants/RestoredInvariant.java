@@ -21,15 +21,15 @@ final class RestoredInvariant implements TrafficInvariant {
     }
 
     @Override
-    public void ended(TrafficView view, Violations violations) {
+    public void ended(TrafficView view, Report violations) {
         Map<String, String> releasing = view.apps().releasing();
         for (TrafficObject object : view.current().objects()) {
             Optional<TrafficObject> original = view.original().get(object.key());
             if (object.isGenerated() && !releasing.containsKey(object.release())) {
-                report(view, violations, object.key() + " of release " + object.release() + " still exists");
+                report(violations, object.key() + " of release " + object.release() + " still exists");
             } else if (releasing.isEmpty() && original.isPresent()) {
                 difference("", original.get().content(), object.content())
-                        .ifPresent(text -> report(view, violations, object.key() + " was not restored: " + text));
+                        .ifPresent(text -> report(violations, object.key() + " was not restored: " + text));
             }
         }
     }
@@ -56,9 +56,9 @@ final class RestoredInvariant implements TrafficInvariant {
     }
 
     /** Each app of the namespace triggers the check, so the same finding can come up several times. */
-    private void report(TrafficView view, Violations violations, String message) {
+    private void report(Report violations, String message) {
         if (reported.add(message)) {
-            violations.add(name(), view.api().cluster(), message);
+            violations.add(message);
         }
     }
 }

@@ -28,7 +28,7 @@ final class RoutingInvariant implements TrafficInvariant {
     }
 
     @Override
-    public void written(TrafficView view, TrafficView.Write write, Violations violations) {
+    public void written(TrafficView view, TrafficView.Write write, Report violations) {
         TrafficObject object = write.object();
         if (isUnused(view.current(), object) || view.hasRecentEditOutside(object.key())) {
             return;
@@ -38,12 +38,11 @@ final class RoutingInvariant implements TrafficInvariant {
                 || rule.kind().equals(object.kind()) && rule.route().equals(object.name());
         // Adapting to edits can take several writes, so a write is at fault only if the request was routed correctly
         misrouted(view, write.apps(), relevant, (request, expected) -> expected.isSame(previous.of(request)))
-                .ifPresent(text ->
-                        violations.add(name(), view.api().cluster(), "after the " + write.description() + ", " + text));
+                .ifPresent(text -> violations.add("after the " + write.description() + ", " + text));
     }
 
     @Override
-    public void changed(TrafficView view, StoredChange<?> change, Violations violations) {
+    public void changed(TrafficView view, StoredChange<?> change, Report violations) {
         if (!ReleaseLabels.MANAGER.equals(change.who())
                 || !(change.before() instanceof Deployment before && change.after() instanceof Deployment after)
                 || before.getSpec().getReplicas().equals(after.getSpec().getReplicas())
@@ -59,11 +58,8 @@ final class RoutingInvariant implements TrafficInvariant {
                         .select(request)
                         .filter(ofRelease)
                         .isPresent())
-                .ifPresent(text -> violations.add(
-                        name(),
-                        view.api().cluster(),
-                        "release " + release + " scales deployment/"
-                                + after.getMetadata().getName() + " without adapting to a user's edit: " + text));
+                .ifPresent(text -> violations.add("release " + release + " scales deployment/"
+                        + after.getMetadata().getName() + " without adapting to a user's edit: " + text));
     }
 
     /** Describes the first request whose outcome differs from the one without a release, and is the release's fault. */

@@ -9,11 +9,11 @@ interface TrafficInvariant {
     String name();
 
     /** A release has changed a Service, route or policy. The view already includes the change. */
-    default void written(TrafficView view, TrafficView.Write write, Violations violations) {}
+    default void written(TrafficView view, TrafficView.Write write, Report violations) {}
 
     /** Any other change was stored in the namespace, after the first such write. */
-    default void changed(TrafficView view, StoredChange<?> change, Violations violations) {}
+    default void changed(TrafficView view, StoredChange<?> change, Report violations) {}
 
     /** A release in this namespace has ended. */
-    default void ended(TrafficView view, Violations violations) {}
+    default void ended(TrafficView view, Report violations) {}
 }

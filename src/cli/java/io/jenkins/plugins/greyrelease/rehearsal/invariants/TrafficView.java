@@ -50,7 +50,7 @@ final class TrafficView {
     void stored(StoredChange<?> change, Violations violations) {
         if (change.verb().equals("status") || !TrafficObject.isOne(change.object())) {
             if (current != null) {
-                invariants.forEach(each -> each.changed(this, change, violations));
+                invariants.forEach(each -> each.changed(this, change, violations.of(each.name(), api.cluster())));
             }
             return;
         }
@@ -81,7 +81,7 @@ final class TrafficView {
             startedLate = hasGeneratedObjects();
         } else if (byRelease) {
             Write write = new Write(object, before, apps(), change.verb() + " of " + object.key());
-            invariants.forEach(each -> each.written(this, write, violations));
+            invariants.forEach(each -> each.written(this, write, violations.of(each.name(), api.cluster())));
         } else if (!object.isGenerated()) {
             original = original.with(object.key(), edited(before.get(object.key()), stored));
         }
@@ -113,7 +113,7 @@ final class TrafficView {
 
     void ended(Violations violations) {
         if (current != null) {
-            invariants.forEach(each -> each.ended(this, violations));
+            invariants.forEach(each -> each.ended(this, violations.of(each.name(), api.cluster())));
         }
     }
 

@@ -16,8 +16,8 @@ public final class Violations {
         this.time = time;
     }
 
-    void add(Invariant invariant, String cluster, String what) {
-        add(invariant.name(), cluster, what);
+    Report of(String invariant, String cluster) {
+        return what -> add(invariant, cluster, what);
     }
 
     void add(String invariant, String cluster, String what) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Iterator;
 
 /**
  * RFC 6902 as the API server's library has it. It differs from the RFC: {@code replace} also adds a key that an object
@@ -126,26 +125,8 @@ final class JsonPatches {
 
     /** Whatever the size of the Java numbers on either side. */
     private static boolean same(JsonNode one, JsonNode other) {
-        if (one.isObject() && other.isObject() && one.size() == other.size()) {
-            for (Iterator<String> names = one.fieldNames(); names.hasNext(); ) {
-                String name = names.next();
-                if (!other.has(name) || !same(one.get(name), other.get(name))) {
-                    return false;
-                }
-            }
-            return true;
-        }
-        if (one.isArray() && other.isArray() && one.size() == other.size()) {
-            for (int i = 0; i < one.size(); i++) {
-                if (!same(one.get(i), other.get(i))) {
-                    return false;
-                }
-            }
-            return true;
-        }
-        return one.isValueNode()
-                && one.getNodeType() == other.getNodeType()
-                && one.asText().equals(other.asText());
+        return one.equals(
+                (a, b) -> a.getNodeType() == b.getNodeType() && a.asText().equals(b.asText()) ? 0 : 1, other);
     }
 
     private static Spot spot(JsonNode document, String path, String op) {

@@ -69,7 +69,7 @@ final class LimitRanges {
                 .forEach(each -> {
                     ResourceRequirements own =
                             Objects.requireNonNullElseGet(each.getResources(), ResourceRequirements::new);
-                    check(problems, item, numbers(own.getRequests()), numbers(own.getLimits()));
+                    check(problems, item, PodRequests.amounts(own.getRequests()), PodRequests.amounts(own.getLimits()));
                 }));
         items(ranges, "Pod").forEach(item -> check(problems, item, PodRequests.requests(pod), PodRequests.limits(pod)));
         refuse(request, problems);
@@ -81,7 +81,7 @@ final class LimitRanges {
         Map<String, BigDecimal> asked =
                 claim.getSpec() == null || claim.getSpec().getResources() == null
                         ? Map.of()
-                        : numbers(claim.getSpec().getResources().getRequests());
+                        : PodRequests.amounts(claim.getSpec().getResources().getRequests());
         items(ranges, "PersistentVolumeClaim").forEach(item -> check(problems, item, asked, asked));
         refuse(request, problems);
     }
@@ -142,11 +142,5 @@ final class LimitRanges {
 
     private static Map<String, Quantity> amounts(Map<String, Quantity> given) {
         return given == null ? Map.of() : given;
-    }
-
-    private static Map<String, BigDecimal> numbers(Map<String, Quantity> given) {
-        Map<String, BigDecimal> numbers = new TreeMap<>();
-        amounts(given).forEach((name, amount) -> numbers.put(name, amount.getNumericalAmount()));
-        return numbers;
     }
 }

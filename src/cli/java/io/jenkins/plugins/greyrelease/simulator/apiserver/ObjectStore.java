@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The objects of one cluster, by kind, namespace and name, by UID and by owner. */
 final class ObjectStore {
@@ -44,22 +46,12 @@ final class ObjectStore {
         Set<String> names = kind.namespaced() && namespace == null
                 ? null
                 : byLabel.candidates(kind, kind.namespaced() ? namespace : "", selector);
-        List<T> result = new ArrayList<>();
-        if (names == null) {
-            for (T each : list(kind, namespace)) {
-                if (Selector.matches(selector, each.getMetadata().getLabels())) {
-                    result.add(each);
-                }
-            }
-            return result;
-        }
-        for (String name : names) {
-            T each = find(kind, namespace, name);
-            if (Selector.matches(selector, each.getMetadata().getLabels())) {
-                result.add(each);
-            }
-        }
-        return result;
+        Stream<T> candidates = names == null
+                ? list(kind, namespace).stream()
+                : names.stream().map(name -> find(kind, namespace, name));
+        return candidates
+                .filter(each -> Selector.matches(selector, each.getMetadata().getLabels()))
+                .collect(Collectors.toList());
     }
 
     /** The object with this UID, null if there is none. */

@@ -76,7 +76,7 @@ final class PodRequests {
         return container.getResources() == null ? new TreeMap<>() : amounts(side.apply(container.getResources()));
     }
 
-    private static Map<String, BigDecimal> amounts(Map<String, Quantity> resources) {
+    static Map<String, BigDecimal> amounts(Map<String, Quantity> resources) {
         Map<String, BigDecimal> amounts = new TreeMap<>();
         if (resources != null) {
             resources.forEach((name, amount) -> amounts.put(name, amount.getNumericalAmount()));

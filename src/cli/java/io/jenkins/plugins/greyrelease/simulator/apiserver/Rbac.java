@@ -104,12 +104,6 @@ public final class Rbac {
         }
     }
 
-    /** Allows everything to everybody again. */
-    public void allowAll() {
-        denials.clear();
-        grants.clear();
-    }
-
     /** Hears of all that is asked, allowed or not; takes the place of who heard it before. */
     public void listen(Consumer<Asked> newListener) {
         listener = newListener;

@@ -5,12 +5,14 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.Patch;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A simulated API server as its own controllers see it: the rules of the real one, answered at once. Calls fail with
- * {@link io.jenkins.plugins.greyrelease.kube.KubeException}. Objects are never changed in place, by anybody: build a
+ * {@link KubeException}. Objects are never changed in place, by anybody: build a
  * changed copy and write it.
  *
  * <p>{@code who} names the writer (field manager and user), such as {@code deployment-controller}.
@@ -22,6 +24,18 @@ public interface SimulatedApi {
 
     /** A live read. */
     <T extends HasMetadata> T get(Kind<T> kind, String namespace, String name);
+
+    /** A live read of an object that may not exist. */
+    default <T extends HasMetadata> Optional<T> find(Kind<T> kind, String namespace, String name) {
+        try {
+            return Optional.of(get(kind, namespace, name));
+        } catch (KubeException e) {
+            if (e.reason() != KubeException.Reason.NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
 
     /** A live list by namespace and name; null for all namespaces. */
     <T extends HasMetadata> List<T> list(Kind<T> kind, String namespace, LabelSelector selector);
@@ -46,6 +60,13 @@ public interface SimulatedApi {
 
     /** Deletes, with finalizers, grace and propagation as the real server has them. */
     <T extends HasMetadata> void delete(String who, Kind<T> kind, String namespace, String name, DeleteOptions options);
+
+    /** Deletes in the background, unless the object is gone already. */
+    default void deleteIfPresent(String who, Kind<?> kind, HasMetadata seen) {
+        String namespace = seen.getMetadata().getNamespace();
+        String name = seen.getMetadata().getName();
+        find(kind, namespace, name).ifPresent(live -> delete(who, kind, namespace, name, DeleteOptions.BACKGROUND));
+    }
 
     /** The eviction subresource: asks the budgets first. */
     void evict(String who, String namespace, String pod, DeleteOptions options);

@@ -68,7 +68,7 @@ public final class SimulatedClusterPort implements Cluster {
     @Override
     public <T extends HasMetadata> CompletableFuture<T> get(Kind<T> kind, String namespace, String name) {
         return call(() -> {
-            allowed("get", "", kind, namespace, name);
+            server.authorize(who, "get", "", kind, namespace, name);
             return server.get(kind, namespace, name);
         });
     }
@@ -77,7 +77,7 @@ public final class SimulatedClusterPort implements Cluster {
     public <T extends HasMetadata> CompletableFuture<Listing<T>> list(
             Kind<T> kind, String namespace, LabelSelector selector) {
         return call(() -> {
-            allowed("list", "", kind, namespace, null);
+            server.authorize(who, "list", "", kind, namespace, null);
             return server.listing(kind, namespace, selector);
         });
     }
@@ -89,7 +89,7 @@ public final class SimulatedClusterPort implements Cluster {
         time.after(
                 oneWay.get(),
                 () -> connection.open(() -> {
-                    allowed("watch", "", kind, namespace, null);
+                    server.authorize(who, "watch", "", kind, namespace, null);
                     return server.watch(kind, namespace, selector, resourceVersion, connection);
                 }));
         return connection;
@@ -122,7 +122,7 @@ public final class SimulatedClusterPort implements Cluster {
     public <T extends HasMetadata> CompletableFuture<T> patch(
             Kind<T> kind, String namespace, String name, Patch patch, WriteOptions options) {
         return call(() -> {
-            allowed("patch", "", kind, namespace, name);
+            server.authorize(who, "patch", "", kind, namespace, name);
             return server.patch(new ApiServer.Target<>(who, kind, namespace, name), patch, options);
         });
     }
@@ -131,10 +131,10 @@ public final class SimulatedClusterPort implements Cluster {
     public <T extends HasMetadata> CompletableFuture<T> scale(
             Kind<T> kind, String namespace, String name, int replicas) {
         return call(() -> {
-            allowed("patch", "scale", kind, namespace, name);
+            server.authorize(who, "patch", "scale", kind, namespace, name);
             T scaled = server.scale(who, kind, namespace, name, replicas);
             // the subresource answers with no more than a number
-            allowed("get", "", kind, namespace, name);
+            server.authorize(who, "get", "", kind, namespace, name);
             return scaled;
         });
     }
@@ -143,7 +143,7 @@ public final class SimulatedClusterPort implements Cluster {
     public <T extends HasMetadata> CompletableFuture<Void> delete(
             Kind<T> kind, String namespace, String name, DeleteOptions options) {
         return call(() -> {
-            allowed("delete", "", kind, namespace, name);
+            server.authorize(who, "delete", "", kind, namespace, name);
             server.delete(who, kind, namespace, name, options);
             return null;
         });
@@ -152,7 +152,7 @@ public final class SimulatedClusterPort implements Cluster {
     @Override
     public CompletableFuture<Void> evict(String namespace, String pod, DeleteOptions options) {
         return call(() -> {
-            allowed("create", "eviction", Kind.POD, namespace, pod);
+            server.authorize(who, "create", "eviction", Kind.POD, namespace, pod);
             server.evict(who, namespace, pod, options);
             return null;
         });
@@ -161,7 +161,7 @@ public final class SimulatedClusterPort implements Cluster {
     @Override
     public CompletableFuture<String> redirect(PodRequest request) {
         return call(() -> {
-            allowed("get", "proxy", Kind.POD, request.namespace(), request.pod());
+            server.authorize(who, "get", "proxy", Kind.POD, request.namespace(), request.pod());
             return server.redirect(request);
         });
     }
@@ -169,8 +169,8 @@ public final class SimulatedClusterPort implements Cluster {
     @Override
     public CompletableFuture<PodCommand.Result> exec(PodCommand command) {
         return call(() -> {
-            allowed("get", "exec", Kind.POD, command.namespace(), command.pod());
-            allowed("create", "exec", Kind.POD, command.namespace(), command.pod());
+            server.authorize(who, "get", "exec", Kind.POD, command.namespace(), command.pod());
+            server.authorize(who, "create", "exec", Kind.POD, command.namespace(), command.pod());
             return server.exec(command);
         });
     }
@@ -181,16 +181,12 @@ public final class SimulatedClusterPort implements Cluster {
         time.after(
                 oneWay.get(),
                 () -> following.open(() -> {
-                    allowed("get", "log", Kind.POD, source.namespace(), source.pod());
+                    server.authorize(who, "get", "log", Kind.POD, source.namespace(), source.pod());
                     Watch log = server.log(source, following);
                     following.opened();
                     return log;
                 }));
         return following;
-    }
-
-    private void allowed(String verb, String subresource, Kind<?> kind, String namespace, String name) {
-        server.authorize(who, verb, subresource, kind, namespace, name);
     }
 
     private <R> CompletableFuture<R> call(Supplier<R> action) {

@@ -1,12 +1,13 @@
 package io.jenkins.plugins.greyrelease.simulator.controllers;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.Informer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -84,13 +85,28 @@ public final class ControllerCache<T extends HasMetadata> {
             Set<String> found = byLabel.getOrDefault(label(namespace, each.getKey(), each.getValue()), NONE);
             smallest = smallest == null || found.size() < smallest.size() ? found : smallest;
         }
-        List<T> result = new ArrayList<>();
-        for (T each : smallest == null ? List.<T>of() : objects(smallest)) {
-            if (each.getMetadata().getLabels().entrySet().containsAll(labels.entrySet())) {
-                result.add(each);
-            }
-        }
-        return result;
+        return smallest == null
+                ? List.of()
+                : objects(smallest).stream()
+                        .filter(each ->
+                                each.getMetadata().getLabels().entrySet().containsAll(labels.entrySet()))
+                        .toList();
+    }
+
+    /** The objects of a namespace that a selector matches, by name. */
+    public List<T> matching(String namespace, LabelSelector selector) {
+        Map<String, String> labels = selector == null ? null : selector.getMatchLabels();
+        List<T> candidates = labels == null || labels.isEmpty() ? list(namespace) : labelled(namespace, labels);
+        return candidates.stream()
+                .filter(each -> Selector.matches(selector, each.getMetadata().getLabels()))
+                .toList();
+    }
+
+    /** The controller of {@code owned}, if this cache has it. A namesake with another UID does not count. */
+    public Optional<T> controllerOf(HasMetadata owned) {
+        return Optional.ofNullable(OwnerReferences.controllerOf(owned))
+                .flatMap(ref -> get(owned.getMetadata().getNamespace(), ref.getName())
+                        .filter(each -> each.getMetadata().getUid().equals(ref.getUid())));
     }
 
     /** Calls the handler for every change that this view sees from now on. */
@@ -104,13 +120,11 @@ public final class ControllerCache<T extends HasMetadata> {
 
     /** Sees the first of the changes missed in a stall; whether there was one. */
     public boolean catchUpOne() {
-        Iterator<Event<T>> next = missed.iterator();
-        if (!next.hasNext()) {
+        if (missed.isEmpty()) {
             stalled = false;
             return false;
         }
-        Event<T> event = next.next();
-        next.remove();
+        Event<T> event = missed.remove(0);
         apply(event.before, event.after);
         return true;
     }
@@ -128,11 +142,7 @@ public final class ControllerCache<T extends HasMetadata> {
     }
 
     private List<T> objects(Set<String> wanted) {
-        List<T> found = new ArrayList<>();
-        for (String key : wanted) {
-            found.add(all.get(key));
-        }
-        return Collections.unmodifiableList(found);
+        return wanted.stream().map(all::get).toList();
     }
 
     private void seen(T before, T after) {

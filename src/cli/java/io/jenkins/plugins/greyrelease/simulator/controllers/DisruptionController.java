@@ -21,32 +21,24 @@ import java.util.function.Supplier;
  * of other kinds (a share of them is SyncFailed, custom ones with a scale too), events, the arbitrary choice of the one
  * budget that is counted anew where several cover a pod, and the condition DisruptionTarget on pods.
  */
-public final class DisruptionController implements Controller {
+public final class DisruptionController extends Controller {
     static final String WHO = "disruption-controller";
 
-    private final ControllerContext context;
     private final ControllerCache<PodDisruptionBudget> budgets;
     private final DisruptionCounter counter;
-    private final WorkQueue queue;
     /** Keys of budgets by a label that their selector demands, or by namespace where it demands none. */
     private final Map<String, Set<String>> selecting = new HashMap<>();
 
     public DisruptionController(
             ControllerContext context, ControllerCache<PodDisruptionBudget> budgets, Supplier<Duration> delay) {
-        this.context = context;
+        super(context, delay);
         this.budgets = budgets;
         this.counter = new DisruptionCounter(context);
-        this.queue = new WorkQueue(context.time(), delay, this::sync);
         budgets.onChange(this::budgetChanged);
         context.pods().onChange((before, after) -> {
             wake(before);
             wake(after);
         });
-    }
-
-    @Override
-    public WorkQueue queue() {
-        return queue;
     }
 
     @Override
@@ -104,14 +96,17 @@ public final class DisruptionController implements Controller {
         }
     }
 
-    private void sync(String key) {
+    @Override
+    protected void sync(String key) {
         PodDisruptionBudget pdb = budgets.get(key).orElse(null);
         if (pdb == null) {
             return;
         }
         Optional<PodDisruptionBudget> changed;
         try {
-            DisruptionStatus.Count count = counter.count(pdb, pods(pdb));
+            List<Pod> pods = context.pods()
+                    .matching(pdb.getMetadata().getNamespace(), pdb.getSpec().getSelector());
+            DisruptionStatus.Count count = counter.count(pdb, pods);
             changed = DisruptionStatus.with(pdb, count, context.now());
             if (!count.disrupted().isEmpty()) {
                 queue.addAfter(key, DisruptionCounter.DELETION_TIMEOUT);
@@ -120,19 +115,5 @@ public final class DisruptionController implements Controller {
             changed = DisruptionStatus.failed(pdb, e.getMessage(), context.now());
         }
         changed.ifPresent(each -> context.api().updateStatus(WHO, Kind.PDB, each));
-    }
-
-    private List<Pod> pods(PodDisruptionBudget pdb) {
-        String namespace = pdb.getMetadata().getNamespace();
-        Map<String, String> labels = pdb.getSpec().getSelector() == null
-                ? null
-                : pdb.getSpec().getSelector().getMatchLabels();
-        var candidates = labels == null || labels.isEmpty()
-                ? context.pods().list(namespace)
-                : context.pods().labelled(namespace, labels);
-        return candidates.stream()
-                .filter(pod -> Selector.matches(
-                        pdb.getSpec().getSelector(), pod.getMetadata().getLabels()))
-                .toList();
     }
 }

@@ -3,7 +3,6 @@ package io.jenkins.plugins.greyrelease.simulator.controllers;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.jenkins.plugins.greyrelease.kube.ApiTimes;
@@ -126,26 +125,19 @@ final class DisruptionCounter {
                     .map(each -> new Scale(
                             each.getMetadata().getUid(), each.getSpec().getReplicas()));
         }
-        return "ReplicaSet".equals(owner.getKind()) ? ofReplicaSet(pod, owner) : Optional.empty();
+        return "ReplicaSet".equals(owner.getKind())
+                ? context.replicaSets().controllerOf(pod).flatMap(this::scale)
+                : Optional.empty();
     }
 
-    private Optional<Scale> ofReplicaSet(Pod pod, OwnerReference owner) {
-        ReplicaSet set = context.replicaSets()
-                .get(pod.getMetadata().getNamespace(), owner.getName())
-                .filter(each -> each.getMetadata().getUid().equals(owner.getUid()))
-                .orElse(null);
-        if (set == null) {
-            return Optional.empty();
-        }
-        OwnerReference above = OwnerReferences.controllerOf(set);
-        if (above == null) {
+    private Optional<Scale> scale(ReplicaSet set) {
+        if (OwnerReferences.controllerOf(set) == null) {
             return Optional.of(
                     new Scale(set.getMetadata().getUid(), set.getSpec().getReplicas()));
         }
-        Optional<Deployment> deployment = context.deployments()
-                .get(set.getMetadata().getNamespace(), above.getName())
-                .filter(each -> each.getMetadata().getUid().equals(above.getUid()));
-        return deployment.map(
-                each -> new Scale(each.getMetadata().getUid(), each.getSpec().getReplicas()));
+        return context.deployments()
+                .controllerOf(set)
+                .map(each ->
+                        new Scale(each.getMetadata().getUid(), each.getSpec().getReplicas()));
     }
 }

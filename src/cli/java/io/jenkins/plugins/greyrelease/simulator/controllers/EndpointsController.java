@@ -3,9 +3,7 @@ package io.jenkins.plugins.greyrelease.simulator.controllers;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
-import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,28 +22,20 @@ import java.util.function.Supplier;
  * <p>Source: {@code endpointslice} of Kubernetes 1.34. Left out: topology hints, dual stack, the tracker that protects
  * against a stale cache of slices (the slices are read live here).
  */
-public final class EndpointsController implements Controller {
+public final class EndpointsController extends Controller {
     static final String WHO = "endpointslice-controller";
 
-    private final ControllerContext context;
     private final ControllerCache<Service> services;
-    private final WorkQueue queue;
     /** Names of the slices of each Service, by its UID. */
     private final Map<String, Set<String>> slices = new HashMap<>();
     /** Keys of Services by the first label of their selector. */
     private final Map<String, Set<String>> selecting = new HashMap<>();
 
     public EndpointsController(ControllerContext context, ControllerCache<Service> services, Supplier<Duration> delay) {
-        this.context = context;
+        super(context, delay);
         this.services = services;
-        this.queue = new WorkQueue(context.time(), delay, this::sync);
         services.onChange(this::serviceChanged);
         context.pods().onChange(this::podChanged);
-    }
-
-    @Override
-    public WorkQueue queue() {
-        return queue;
     }
 
     @Override
@@ -120,7 +109,8 @@ public final class EndpointsController implements Controller {
         return namespace + "/" + name + "=" + value;
     }
 
-    private void sync(String key) {
+    @Override
+    protected void sync(String key) {
         Service service = services.get(key).orElse(null);
         if (service == null || firstLabel(service) == null) {
             return;
@@ -149,20 +139,10 @@ public final class EndpointsController implements Controller {
                     .list(Kind.ENDPOINT_SLICE, namespace, Selector.of(Map.of(EndpointSlices.SERVICE, name)))
                     .forEach(each -> result.put(each.getMetadata().getName(), each));
         } else {
-            known.forEach(name -> read(namespace, name).ifPresent(each -> result.put(name, each)));
+            known.forEach(name ->
+                    context.api().find(Kind.ENDPOINT_SLICE, namespace, name).ifPresent(each -> result.put(name, each)));
         }
         return result;
-    }
-
-    private Optional<EndpointSlice> read(String namespace, String name) {
-        try {
-            return Optional.of(context.api().get(Kind.ENDPOINT_SLICE, namespace, name));
-        } catch (KubeException e) {
-            if (e.reason() != KubeException.Reason.NOT_FOUND) {
-                throw e;
-            }
-            return Optional.empty();
-        }
     }
 
     /** Makes it so; the names of the slices that there are then. */
@@ -183,23 +163,7 @@ public final class EndpointsController implements Controller {
                 context.api().update(WHO, Kind.ENDPOINT_SLICE, each);
             }
         }
-        superfluous.values().forEach(this::delete);
+        superfluous.values().forEach(each -> context.api().deleteIfPresent(WHO, Kind.ENDPOINT_SLICE, each));
         return names;
-    }
-
-    private void delete(EndpointSlice slice) {
-        try {
-            context.api()
-                    .delete(
-                            WHO,
-                            Kind.ENDPOINT_SLICE,
-                            slice.getMetadata().getNamespace(),
-                            slice.getMetadata().getName(),
-                            DeleteOptions.BACKGROUND);
-        } catch (KubeException e) {
-            if (e.reason() != KubeException.Reason.NOT_FOUND) {
-                throw e;
-            }
-        }
     }
 }

@@ -12,24 +12,16 @@ import java.util.function.Supplier;
  * <p>Source: Kubernetes 1.34, {@code pkg/controller/job/job_controller.go}, {@code pkg/controller/ttlafterfinished}.
  * Not simulated: parallelism, completions, pod failure policies, tracking with finalizers.
  */
-public final class JobController implements Controller {
+public final class JobController extends Controller {
     static final String WHO = "job-controller";
 
-    private final ControllerContext context;
     private final ControllerCache<Job> jobs;
-    private final WorkQueue queue;
 
     public JobController(ControllerContext context, ControllerCache<Job> jobs, Supplier<Duration> delay) {
-        this.context = context;
+        super(context, delay);
         this.jobs = jobs;
-        this.queue = new WorkQueue(context.time(), delay, this::sync);
         jobs.onChange((before, after) -> queue.add(ControllerCache.key(after == null ? before : after)));
         context.pods().onChange(this::podChanged);
-    }
-
-    @Override
-    public WorkQueue queue() {
-        return queue;
     }
 
     private void podChanged(Pod before, Pod after) {
@@ -40,7 +32,8 @@ public final class JobController implements Controller {
         }
     }
 
-    private void sync(String key) {
+    @Override
+    protected void sync(String key) {
         jobs.get(key).ifPresent(job -> new JobSync(context, queue, job).run());
     }
 }

@@ -9,13 +9,14 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobConditionBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatusBuilder;
 import io.jenkins.plugins.greyrelease.kube.ApiTimes;
-import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -37,15 +38,8 @@ final class JobSync {
     }
 
     void run() {
-        try {
-            job = context.api().get(Kind.JOB, namespace, name);
-        } catch (KubeException gone) {
-            if (gone.reason() != KubeException.Reason.NOT_FOUND) {
-                throw gone;
-            }
-            return;
-        }
-        if (job.getMetadata().getDeletionTimestamp() != null) {
+        job = context.api().find(Kind.JOB, namespace, name).orElse(null);
+        if (job == null || job.getMetadata().getDeletionTimestamp() != null) {
             return;
         }
         if (isFinished()) {
@@ -77,11 +71,12 @@ final class JobSync {
                     .withCompletionTime(context.now())
                     .build());
         } else if (tooLate()) {
-            pods.stream().filter(PodQueries::isActive).forEach(this::delete);
+            pods.stream().filter(PodQueries::isActive).forEach(pod -> context.api()
+                    .deleteIfPresent(JobController.WHO, Kind.POD, pod));
             write(status("Failed", "DeadlineExceeded", "Job was active longer than specified deadline")
                     .withFailed((int) Math.max(failed, pods.size()))
                     .build());
-        } else if (failed > or(job.getSpec().getBackoffLimit(), 6)) {
+        } else if (failed > Objects.requireNonNullElse(job.getSpec().getBackoffLimit(), 6)) {
             write(status("Failed", "BackoffLimitExceeded", "Job has reached the specified backoff limit")
                     .withFailed((int) failed)
                     .build());
@@ -136,9 +131,7 @@ final class JobSync {
     /** One event of each reason, counted. */
     private void tell(String reason, String message) {
         String named = name + "." + reason.toLowerCase(java.util.Locale.ROOT);
-        List<Event> before = context.api().list(Kind.EVENT, namespace, null).stream()
-                .filter(each -> each.getMetadata().getName().equals(named))
-                .toList();
+        Optional<Event> before = context.api().find(Kind.EVENT, namespace, named);
         Event event = new EventBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
@@ -155,23 +148,13 @@ final class JobSync {
                 .withReason(reason)
                 .withMessage(message)
                 .withLastTimestamp(context.now())
-                .withCount(before.isEmpty() ? 1 : before.get(0).getCount() + 1)
+                .withCount(before.isEmpty() ? 1 : before.get().getCount() + 1)
                 .build();
         if (before.isEmpty()) {
             context.api().create(JobController.WHO, Kind.EVENT, event);
         } else {
             context.api().update(JobController.WHO, Kind.EVENT, event);
         }
-    }
-
-    private void delete(Pod pod) {
-        context.api()
-                .delete(
-                        JobController.WHO,
-                        Kind.POD,
-                        namespace,
-                        pod.getMetadata().getName(),
-                        DeleteOptions.BACKGROUND);
     }
 
     /** It goes by itself when it has been over for so long. */
@@ -185,7 +168,7 @@ final class JobSync {
                 .getLastTransitionTime());
         Duration left = Duration.between(context.time().now(), over.plusSeconds(after));
         if (left.isNegative() || left.isZero()) {
-            context.api().delete(JobController.WHO, Kind.JOB, namespace, name, DeleteOptions.BACKGROUND);
+            context.api().deleteIfPresent(JobController.WHO, Kind.JOB, job);
         } else {
             queue.addAfter(ControllerCache.key(job), left);
         }
@@ -223,9 +206,5 @@ final class JobSync {
 
     private JobStatus status() {
         return job.getStatus() == null ? new JobStatus() : job.getStatus();
-    }
-
-    private static int or(Integer value, int otherwise) {
-        return value == null ? otherwise : value;
     }
 }

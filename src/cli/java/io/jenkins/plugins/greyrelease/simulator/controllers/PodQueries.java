@@ -38,6 +38,11 @@ public final class PodQueries {
         return readyCondition(pod) != null;
     }
 
+    /** Whether the pod is ready and is not being deleted. */
+    public static boolean serves(Pod pod) {
+        return pod.getMetadata().getDeletionTimestamp() == null && isReady(pod);
+    }
+
     /** Since when the pod has been ready, or null. */
     public static Instant readySince(Pod pod) {
         PodCondition ready = readyCondition(pod);

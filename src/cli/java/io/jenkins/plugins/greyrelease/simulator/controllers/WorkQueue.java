@@ -42,9 +42,8 @@ public final class WorkQueue {
     }
 
     /** After so many failures in a row a key is dropped until something changes. */
-    public WorkQueue dropAfter(int retries) {
+    public void dropAfter(int retries) {
         maxRetries = retries;
-        return this;
     }
 
     public void add(String key) {

@@ -67,8 +67,7 @@ final class DeletionRanking {
     }
 
     private static long cost(Pod pod) {
-        Map<String, String> annotations = pod.getMetadata().getAnnotations();
-        String cost = annotations == null ? null : annotations.get(COST);
+        String cost = ReplicaSets.annotation(pod, COST);
         return cost == null || !cost.matches("0|-?[1-9][0-9]{0,9}") ? 0 : Long.parseLong(cost);
     }
 

@@ -12,7 +12,6 @@ import io.jenkins.plugins.greyrelease.simulator.controllers.Controller;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerCache;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerContext;
 import io.jenkins.plugins.greyrelease.simulator.controllers.OwnerReferences;
-import io.jenkins.plugins.greyrelease.simulator.controllers.WorkQueue;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -24,28 +23,22 @@ import java.util.function.Supplier;
  * <p>Source: Kubernetes 1.34, {@code pkg/controller/deployment}. Left out: the old {@code rollbackTo} annotation,
  * events.
  */
-public final class DeploymentController implements Controller {
+public final class DeploymentController extends Controller {
     static final String WHO = "deployment-controller";
     private static final int MAX_RETRIES = 15;
 
-    private final ControllerContext context;
     private final PodTemplates templates = new PodTemplates();
-    private final WorkQueue queue;
 
     public DeploymentController(ControllerContext context, Supplier<Duration> delay) {
-        this.context = context;
-        this.queue = new WorkQueue(context.time(), delay, this::sync).dropAfter(MAX_RETRIES);
+        super(context, delay);
+        queue.dropAfter(MAX_RETRIES);
         context.deployments().onChange(this::deploymentChanged);
         context.replicaSets().onChange(this::replicaSetChanged);
         context.pods().onChange(this::podChanged);
     }
 
     @Override
-    public WorkQueue queue() {
-        return queue;
-    }
-
-    private void sync(String key) {
+    protected void sync(String key) {
         context.deployments().get(key).ifPresent(cached -> new DeploymentSync(context, templates, queue, cached).run());
     }
 
@@ -85,14 +78,9 @@ public final class DeploymentController implements Controller {
         if (after != null) {
             return;
         }
-        OwnerReference set = OwnerReferences.controllerOf(before);
-        if (set == null || !"ReplicaSet".equals(set.getKind())) {
-            return;
-        }
         context.replicaSets()
-                .get(before.getMetadata().getNamespace(), set.getName())
-                .filter(rs -> rs.getMetadata().getUid().equals(set.getUid()))
-                .map(this::owner)
+                .controllerOf(before)
+                .flatMap(context.deployments()::controllerOf)
                 .filter(d -> !DeploymentMath.isRollingUpdate(d))
                 .filter(this::hasNoPods)
                 .ifPresent(this::enqueue);
@@ -126,22 +114,7 @@ public final class DeploymentController implements Controller {
     }
 
     private void enqueueOwner(ReplicaSet rs) {
-        Deployment owner = owner(rs);
-        if (owner != null) {
-            enqueue(owner);
-        }
-    }
-
-    /** The Deployment that controls it, as far as the cache knows, or null. */
-    private Deployment owner(ReplicaSet rs) {
-        OwnerReference ref = OwnerReferences.controllerOf(rs);
-        if (ref == null || !"Deployment".equals(ref.getKind())) {
-            return null;
-        }
-        return context.deployments()
-                .get(rs.getMetadata().getNamespace(), ref.getName())
-                .filter(d -> d.getMetadata().getUid().equals(ref.getUid()))
-                .orElse(null);
+        context.deployments().controllerOf(rs).ifPresent(this::enqueue);
     }
 
     private void enqueue(HasMetadata d) {

@@ -63,11 +63,11 @@ public final class DeploymentStatusWriter {
         int unavailable = Math.max(0, ReplicaSets.sum(all, ReplicaSets::replicas) - available);
         return new DeploymentStatusBuilder()
                 .withObservedGeneration(d.getMetadata().getGeneration())
-                .withReplicas(orNull(ReplicaSets.sum(all, ReplicaSets::actual)))
-                .withUpdatedReplicas(orNull(sets.newOne() == null ? 0 : ReplicaSets.actual(sets.newOne())))
-                .withReadyReplicas(orNull(ReplicaSets.sum(all, ReplicaSets::ready)))
-                .withAvailableReplicas(orNull(available))
-                .withUnavailableReplicas(orNull(unavailable))
+                .withReplicas(ReplicaSets.orNull(ReplicaSets.sum(all, ReplicaSets::actual)))
+                .withUpdatedReplicas(ReplicaSets.orNull(sets.newOne() == null ? 0 : ReplicaSets.actual(sets.newOne())))
+                .withReadyReplicas(ReplicaSets.orNull(ReplicaSets.sum(all, ReplicaSets::ready)))
+                .withAvailableReplicas(ReplicaSets.orNull(available))
+                .withUnavailableReplicas(ReplicaSets.orNull(unavailable))
                 .withCollisionCount(draft.status().getCollisionCount())
                 .withConditions(DeploymentConditions.set(DeploymentConditions.of(d), availability(d, available)))
                 .build();
@@ -211,9 +211,5 @@ public final class DeploymentStatusWriter {
             }
         }
         return null;
-    }
-
-    private static Integer orNull(int number) {
-        return number == 0 ? null : number;
     }
 }

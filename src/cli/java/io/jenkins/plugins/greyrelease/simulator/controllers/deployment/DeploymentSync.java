@@ -3,11 +3,11 @@ package io.jenkins.plugins.greyrelease.simulator.controllers.deployment;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
-import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerContext;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerRefs;
+import io.jenkins.plugins.greyrelease.simulator.controllers.PodQueries;
 import io.jenkins.plugins.greyrelease.simulator.controllers.WorkQueue;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,9 +49,45 @@ final class DeploymentSync {
         if (draft.paused() || isScalingEvent(owned)) {
             scale(owned);
         } else if (DeploymentMath.isRollingUpdate(d)) {
-            new RollingUpdate(draft, family, scaler, status, this::cleanUp).run(owned);
+            roll(owned);
         } else {
-            new RecreateUpdate(context, draft, family, scaler, status, this::cleanUp).run(owned);
+            recreate(owned);
+        }
+    }
+
+    private void roll(List<ReplicaSet> owned) {
+        Replicas sets = family.findOrCreate(owned);
+        if (!new RollingUpdate(draft, scaler).scaled(sets)) {
+            cleanUpIfComplete(sets);
+        }
+        status.syncRollout(sets);
+    }
+
+    /** The Recreate strategy: new pods are created only when no old pod runs any more. */
+    private void recreate(List<ReplicaSet> owned) {
+        Replicas sets = family.find(owned);
+        List<ReplicaSet> activeOld = ReplicaSets.active(sets.old());
+        activeOld.forEach(each -> scaler.scale(each, 0));
+        if (!activeOld.isEmpty() || oldPodsRun(sets)) {
+            status.syncRollout(sets);
+            return;
+        }
+        Replicas complete = sets.newOne() == null ? family.findOrCreate(owned) : sets;
+        scaler.scale(complete.newOne(), DeploymentMath.replicas(draft.get()));
+        cleanUpIfComplete(complete);
+        status.syncRollout(complete);
+    }
+
+    private boolean oldPodsRun(Replicas sets) {
+        return sets.old().stream()
+                .anyMatch(rs -> ReplicaSets.actual(rs) > 0
+                        || context.pods().ownedBy(rs.getMetadata().getUid()).stream()
+                                .anyMatch(pod -> !PodQueries.isOver(pod)));
+    }
+
+    private void cleanUpIfComplete(Replicas sets) {
+        if (DeploymentStatusWriter.isComplete(draft.get(), draft.status())) {
+            cleanUp(sets.old());
         }
     }
 
@@ -120,23 +156,7 @@ final class DeploymentSync {
         alive.sort(ReplicaSets.BY_REVISION);
         for (ReplicaSet each : alive.subList(0, Math.max(0, alive.size() - limit))) {
             if (ReplicaSets.actual(each) == 0 && ReplicaSets.replicas(each) == 0 && isObserved(each)) {
-                delete(each);
-            }
-        }
-    }
-
-    private void delete(ReplicaSet rs) {
-        try {
-            context.api()
-                    .delete(
-                            DeploymentController.WHO,
-                            Kind.REPLICA_SET,
-                            rs.getMetadata().getNamespace(),
-                            rs.getMetadata().getName(),
-                            DeleteOptions.BACKGROUND);
-        } catch (KubeException e) {
-            if (e.reason() != KubeException.Reason.NOT_FOUND) {
-                throw e;
+                context.api().deleteIfPresent(DeploymentController.WHO, Kind.REPLICA_SET, each);
             }
         }
     }

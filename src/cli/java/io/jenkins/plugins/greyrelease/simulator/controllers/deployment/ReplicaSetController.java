@@ -8,9 +8,9 @@ import io.jenkins.plugins.greyrelease.simulator.controllers.Controller;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerCache;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerContext;
 import io.jenkins.plugins.greyrelease.simulator.controllers.OwnerReferences;
-import io.jenkins.plugins.greyrelease.simulator.controllers.WorkQueue;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -18,24 +18,16 @@ import java.util.function.Supplier;
  *
  * <p>Source: Kubernetes 1.34, {@code pkg/controller/replicaset/replica_set.go}.
  */
-public final class ReplicaSetController implements Controller {
+public final class ReplicaSetController extends Controller {
     static final String WHO = "replicaset-controller";
 
-    private final ControllerContext context;
     private final Expectations expectations;
-    private final WorkQueue queue;
 
     public ReplicaSetController(ControllerContext context, Supplier<Duration> delay) {
-        this.context = context;
+        super(context, delay);
         this.expectations = new Expectations(context.time());
-        this.queue = new WorkQueue(context.time(), delay, this::sync);
         context.replicaSets().onChange(this::replicaSetChanged);
         context.pods().onChange(this::podChanged);
-    }
-
-    @Override
-    public WorkQueue queue() {
-        return queue;
     }
 
     @Override
@@ -44,7 +36,8 @@ public final class ReplicaSetController implements Controller {
         expectations.clear();
     }
 
-    private void sync(String key) {
+    @Override
+    protected void sync(String key) {
         ReplicaSet cached = context.replicaSets().get(key).orElse(null);
         if (cached == null) {
             expectations.forget(key);
@@ -83,39 +76,30 @@ public final class ReplicaSetController implements Controller {
             enqueueMatching(pod);
             return;
         }
-        ReplicaSet owner = owner(pod);
-        if (owner != null) {
-            expectations.creationObserved(ControllerCache.key(owner));
-            queue.add(ControllerCache.key(owner));
-        }
+        ownerKey(pod).ifPresent(key -> {
+            expectations.creationObserved(key);
+            queue.add(key);
+        });
     }
 
     private void updated(Pod before, Pod after) {
         OwnerReference now = OwnerReferences.controllerOf(after);
         boolean changed = !Objects.equals(now, OwnerReferences.controllerOf(before));
-        ReplicaSet former = changed ? owner(before) : null;
-        if (former != null) {
-            queue.add(ControllerCache.key(former));
+        if (changed) {
+            ownerKey(before).ifPresent(queue::add);
         }
-        if (now == null) {
-            if (changed || relabelled(before, after)) {
-                enqueueMatching(after);
-            }
-            return;
-        }
-        ReplicaSet owner = owner(after);
-        if (owner != null) {
-            queue.add(ControllerCache.key(owner));
+        if (now != null) {
+            ownerKey(after).ifPresent(queue::add);
+        } else if (changed || relabelled(before, after)) {
+            enqueueMatching(after);
         }
     }
 
     private void deleted(Pod pod) {
-        ReplicaSet owner = owner(pod);
-        if (owner != null) {
-            expectations.deletionObserved(
-                    ControllerCache.key(owner), pod.getMetadata().getUid());
-            queue.add(ControllerCache.key(owner));
-        }
+        ownerKey(pod).ifPresent(key -> {
+            expectations.deletionObserved(key, pod.getMetadata().getUid());
+            queue.add(key);
+        });
     }
 
     private static boolean relabelled(Pod before, Pod after) {
@@ -133,14 +117,7 @@ public final class ReplicaSetController implements Controller {
     }
 
     /** The ReplicaSet that controls it, as far as the cache knows, or null. */
-    private ReplicaSet owner(Pod pod) {
-        OwnerReference ref = OwnerReferences.controllerOf(pod);
-        if (ref == null || !"ReplicaSet".equals(ref.getKind())) {
-            return null;
-        }
-        return context.replicaSets()
-                .get(pod.getMetadata().getNamespace(), ref.getName())
-                .filter(rs -> rs.getMetadata().getUid().equals(ref.getUid()))
-                .orElse(null);
+    private Optional<String> ownerKey(Pod pod) {
+        return context.replicaSets().controllerOf(pod).map(ControllerCache::key);
     }
 }

@@ -179,9 +179,9 @@ final class ReplicaSetSync {
         return new ReplicaSetStatusBuilder()
                 .withObservedGeneration(rs.getMetadata().getGeneration())
                 .withReplicas(pods.size())
-                .withFullyLabeledReplicas(orNull(fullyLabelled))
-                .withReadyReplicas(orNull(ready))
-                .withAvailableReplicas(orNull(available))
+                .withFullyLabeledReplicas(ReplicaSets.orNull(fullyLabelled))
+                .withReadyReplicas(ReplicaSets.orNull(ready))
+                .withAvailableReplicas(ReplicaSets.orNull(available))
                 .withConditions(conditions(pods, failed))
                 .build();
     }
@@ -237,9 +237,5 @@ final class ReplicaSetSync {
 
     private static int count(List<Pod> pods, java.util.function.Predicate<Pod> what) {
         return (int) pods.stream().filter(what).count();
-    }
-
-    private static Integer orNull(int number) {
-        return number == 0 ? null : number;
     }
 }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.simulator.controllers.deployment;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -70,8 +71,8 @@ public final class ReplicaSets {
         return sets.stream().mapToLong(ReplicaSets::revision).max().orElse(0);
     }
 
-    static String annotation(ReplicaSet rs, String key) {
-        Map<String, String> annotations = rs.getMetadata().getAnnotations();
+    public static String annotation(HasMetadata object, String key) {
+        Map<String, String> annotations = object.getMetadata().getAnnotations();
         return annotations == null ? null : annotations.get(key);
     }
 
@@ -93,5 +94,9 @@ public final class ReplicaSets {
             result.add(one);
         }
         return result;
+    }
+
+    static Integer orNull(int number) {
+        return number == 0 ? null : number;
     }
 }

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Rolls a Deployment: the new ReplicaSet up and the old ones down, within surge and unavailable. */
 final class RollingUpdate {
@@ -13,30 +12,16 @@ final class RollingUpdate {
     private static final int UNCLEAR = -1;
 
     private final DeploymentDraft draft;
-    private final ReplicaSetFamily family;
     private final ReplicaSetScaler scaler;
-    private final DeploymentStatusWriter status;
-    private final Consumer<List<ReplicaSet>> cleanUp;
 
-    RollingUpdate(
-            DeploymentDraft draft,
-            ReplicaSetFamily family,
-            ReplicaSetScaler scaler,
-            DeploymentStatusWriter status,
-            Consumer<List<ReplicaSet>> cleanUp) {
+    RollingUpdate(DeploymentDraft draft, ReplicaSetScaler scaler) {
         this.draft = draft;
-        this.family = family;
         this.scaler = scaler;
-        this.status = status;
-        this.cleanUp = cleanUp;
     }
 
-    void run(List<ReplicaSet> owned) {
-        Replicas sets = family.findOrCreate(owned);
-        if (!scaledNew(sets) && !scaledOld(sets) && DeploymentStatusWriter.isComplete(draft.get(), draft.status())) {
-            cleanUp.accept(sets.old());
-        }
-        status.syncRollout(sets);
+    /** Takes one step, and says whether it scaled a ReplicaSet. */
+    boolean scaled(Replicas sets) {
+        return scaledNew(sets) || scaledOld(sets);
     }
 
     private boolean scaledNew(Replicas sets) {

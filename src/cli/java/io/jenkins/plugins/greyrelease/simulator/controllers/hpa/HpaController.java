@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.jenkins.plugins.greyrelease.simulator.controllers.Controller;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerCache;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerContext;
-import io.jenkins.plugins.greyrelease.simulator.controllers.WorkQueue;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,30 +14,21 @@ import java.util.TreeMap;
  * <p>Source: Kubernetes 1.34, {@code pkg/controller/podautoscaler/horizontal.go}. Not copied: events, and clusters in
  * which the metrics API is slow.
  */
-public final class HpaController implements Controller {
+public final class HpaController extends Controller {
     static final String WHO = "horizontal-pod-autoscaler";
     private static final Duration SYNC = Duration.ofSeconds(15);
 
-    private final ControllerContext context;
     private final ControllerCache<HorizontalPodAutoscaler> hpas;
     private final HpaMetric metric;
-    private final WorkQueue queue;
     private final Map<String, HpaHistory> histories = new TreeMap<>();
-    private final HpaSelectors selectors;
+    private final HpaSelectors selectors = new HpaSelectors();
 
     public HpaController(ControllerContext context, ControllerCache<HorizontalPodAutoscaler> hpas, LoadModel load) {
-        this.context = context;
+        super(context, () -> SYNC);
         this.hpas = hpas;
         this.metric = new HpaMetric(new LoadMetrics(load, context.time()));
-        this.selectors = new HpaSelectors(context.pods());
-        this.queue = new WorkQueue(context.time(), () -> SYNC, this::sync);
         hpas.onChange((before, after) -> changed(after));
         hpas.list(null).forEach(this::changed);
-    }
-
-    @Override
-    public WorkQueue queue() {
-        return queue;
     }
 
     @Override
@@ -54,7 +44,8 @@ public final class HpaController implements Controller {
         }
     }
 
-    private void sync(String key) {
+    @Override
+    protected void sync(String key) {
         HorizontalPodAutoscaler hpa = hpas.get(key).orElse(null);
         if (hpa == null) {
             histories.remove(key);

@@ -3,7 +3,6 @@ package io.jenkins.plugins.greyrelease.simulator.controllers.hpa;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerCondition;
-import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerConditionBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerStatus;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerStatusBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricStatus;
@@ -38,13 +37,7 @@ final class HpaDraft {
                 return;
             }
         }
-        conditions.add(new HorizontalPodAutoscalerConditionBuilder()
-                .withType(type)
-                .withStatus(value)
-                .withReason(reason)
-                .withMessage(message)
-                .withLastTransitionTime(now)
-                .build());
+        conditions.add(new HorizontalPodAutoscalerCondition(now, message, reason, value, type));
     }
 
     void metrics(List<MetricStatus> seen) {

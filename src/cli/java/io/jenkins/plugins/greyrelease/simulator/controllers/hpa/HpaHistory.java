@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * What the controller remembers of one HPA: recommendations, and changes made. It is lost with the process.
@@ -29,24 +30,12 @@ final class HpaHistory {
 
     /** The lowest recommendation younger than {@code window}, and {@code proposed}. */
     int lowest(Duration now, Duration window, int proposed) {
-        int result = proposed;
-        for (Entry each : recommendations) {
-            if (each.at().compareTo(now.minus(window)) > 0) {
-                result = Math.min(result, each.number());
-            }
-        }
-        return result;
+        return within(recommendations, now, window).reduce(proposed, Math::min);
     }
 
     /** The highest recommendation younger than {@code window}, and {@code proposed}. */
     int highest(Duration now, Duration window, int proposed) {
-        int result = proposed;
-        for (Entry each : recommendations) {
-            if (each.at().compareTo(now.minus(window)) > 0) {
-                result = Math.max(result, each.number());
-            }
-        }
-        return result;
+        return within(recommendations, now, window).reduce(proposed, Math::max);
     }
 
     /** As {@link #highest}, with the recommendation of just {@code window} ago: the rule without behavior. */
@@ -69,22 +58,18 @@ final class HpaHistory {
 
     /** Pods added in the last {@code period}. */
     int added(Duration now, Duration period) {
-        return sum(ups, now, period);
+        return within(ups, now, period).sum();
     }
 
     /** Pods taken away in the last {@code period}. */
     int removed(Duration now, Duration period) {
-        return sum(downs, now, period);
+        return within(downs, now, period).sum();
     }
 
-    private static int sum(List<Entry> changes, Duration now, Duration period) {
-        int sum = 0;
-        for (Entry each : changes) {
-            if (each.at().compareTo(now.minus(period)) > 0) {
-                sum += each.number();
-            }
-        }
-        return sum;
+    private static IntStream within(List<Entry> entries, Duration now, Duration window) {
+        return entries.stream()
+                .filter(each -> each.at().compareTo(now.minus(window)) > 0)
+                .mapToInt(Entry::number);
     }
 
     private static void forget(List<Entry> entries, Duration now, Duration window) {

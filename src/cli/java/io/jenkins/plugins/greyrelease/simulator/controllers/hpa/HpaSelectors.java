@@ -3,22 +3,14 @@ package io.jenkins.plugins.greyrelease.simulator.controllers.hpa;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.kube.Selector;
-import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerCache;
 import java.util.Collection;
-import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The selectors that HPAs scale under, and the pods under each: two HPAs on one pod are ambiguous. */
 final class HpaSelectors {
-    private final ControllerCache<Pod> pods;
     private final NavigableMap<String, LabelSelector> selectors = new TreeMap<>();
-
-    HpaSelectors(ControllerCache<Pod> pods) {
-        this.pods = pods;
-    }
 
     void put(String hpa, LabelSelector selector) {
         selectors.put(hpa, selector);
@@ -30,20 +22,6 @@ final class HpaSelectors {
 
     void clear() {
         selectors.clear();
-    }
-
-    /** All pods under the selector, a canary's too. */
-    Collection<Pod> pods(String namespace, LabelSelector selector) {
-        Map<String, String> labels = selector.getMatchLabels();
-        Collection<Pod> candidates =
-                labels == null || labels.isEmpty() ? pods.list(namespace) : pods.labelled(namespace, labels);
-        List<?> expressions = selector.getMatchExpressions();
-        if (expressions == null || expressions.isEmpty()) {
-            return List.copyOf(candidates);
-        }
-        return candidates.stream()
-                .filter(pod -> Selector.matches(selector, pod.getMetadata().getLabels()))
-                .toList();
     }
 
     /** The keys of all HPAs of the namespace that select any of these pods. */

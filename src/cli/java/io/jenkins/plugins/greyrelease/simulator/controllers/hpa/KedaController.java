@@ -3,16 +3,13 @@ package io.jenkins.plugins.greyrelease.simulator.controllers.hpa;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBuilder;
-import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
-import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.simulator.controllers.Controller;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerCache;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerContext;
 import io.jenkins.plugins.greyrelease.simulator.controllers.OwnerReferences;
-import io.jenkins.plugins.greyrelease.simulator.controllers.WorkQueue;
+import io.jenkins.plugins.greyrelease.simulator.controllers.deployment.ReplicaSets;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -23,32 +20,24 @@ import java.util.function.Supplier;
  * <p>Source: KEDA 2.17, {@code controllers/keda/scaledobject_controller.go}, as documented. Not copied: scaling between
  * 0 and 1, fallbacks, and the ScaledObject's status.
  */
-public final class KedaController implements Controller {
+public final class KedaController extends Controller {
     static final String WHO = "keda-operator";
     private static final String PAUSED = "autoscaling.keda.sh/paused";
     private static final String PAUSED_REPLICAS = "autoscaling.keda.sh/paused-replicas";
 
-    private final ControllerContext context;
     private final ControllerCache<GenericKubernetesResource> scaledObjects;
     private final ControllerCache<HorizontalPodAutoscaler> hpas;
-    private final WorkQueue queue;
 
     public KedaController(
             ControllerContext context,
             ControllerCache<GenericKubernetesResource> scaledObjects,
             ControllerCache<HorizontalPodAutoscaler> hpas,
             Supplier<Duration> delay) {
-        this.context = context;
+        super(context, delay);
         this.scaledObjects = scaledObjects;
         this.hpas = hpas;
-        this.queue = new WorkQueue(context.time(), delay, this::sync);
         scaledObjects.onChange((before, after) -> queue.add(ControllerCache.key(after == null ? before : after)));
         hpas.onChange((before, after) -> ownerOf(after == null ? before : after).ifPresent(queue::add));
-    }
-
-    @Override
-    public WorkQueue queue() {
-        return queue;
     }
 
     private static Optional<String> ownerOf(HorizontalPodAutoscaler hpa) {
@@ -57,7 +46,8 @@ public final class KedaController implements Controller {
                 .map(owner -> ControllerCache.key(hpa.getMetadata().getNamespace(), owner.getName()));
     }
 
-    private void sync(String key) {
+    @Override
+    protected void sync(String key) {
         GenericKubernetesResource scaledObject = scaledObjects.get(key).orElse(null);
         if (scaledObject == null
                 || scaledObject.getMetadata().getDeletionTimestamp() != null
@@ -68,7 +58,7 @@ public final class KedaController implements Controller {
         if (held.isPresent()) {
             hold(scaledObject, held.getAsInt());
         }
-        if (held.isPresent() || "true".equals(annotation(scaledObject, PAUSED))) {
+        if (held.isPresent() || "true".equals(ReplicaSets.annotation(scaledObject, PAUSED))) {
             takeAway(scaledObject);
         } else {
             make(scaledObject);
@@ -88,17 +78,8 @@ public final class KedaController implements Controller {
     }
 
     private void takeAway(GenericKubernetesResource scaledObject) {
-        String namespace = scaledObject.getMetadata().getNamespace();
-        Optional<HorizontalPodAutoscaler> there = hpas.get(namespace, KedaHpa.name(scaledObject));
-        if (there.isPresent()) {
-            try {
-                context.api().delete(WHO, Kind.HPA, namespace, KedaHpa.name(scaledObject), DeleteOptions.BACKGROUND);
-            } catch (KubeException e) {
-                if (e.reason() != KubeException.Reason.NOT_FOUND) {
-                    throw e;
-                }
-            }
-        }
+        hpas.get(scaledObject.getMetadata().getNamespace(), KedaHpa.name(scaledObject))
+                .ifPresent(hpa -> context.api().deleteIfPresent(WHO, Kind.HPA, hpa));
     }
 
     private void make(GenericKubernetesResource scaledObject) {
@@ -132,12 +113,7 @@ public final class KedaController implements Controller {
     }
 
     private static OptionalInt heldAt(GenericKubernetesResource scaledObject) {
-        String text = annotation(scaledObject, PAUSED_REPLICAS);
+        String text = ReplicaSets.annotation(scaledObject, PAUSED_REPLICAS);
         return text != null && text.matches("\\d{1,6}") ? OptionalInt.of(Integer.parseInt(text)) : OptionalInt.empty();
-    }
-
-    private static String annotation(GenericKubernetesResource object, String name) {
-        Map<String, String> annotations = object.getMetadata().getAnnotations();
-        return annotations == null ? null : annotations.get(name);
     }
 }

@@ -44,14 +44,14 @@ final class LoadMetrics {
         if (load.isEmpty()) {
             return Optional.empty();
         }
-        long serving = pods.stream().filter(LoadMetrics::serves).count();
+        long serving = pods.stream().filter(PodQueries::serves).count();
         Instant taken = lastScrape();
         double total = milli(load.get());
         Map<String, HpaSample> samples = new TreeMap<>();
         for (Pod pod : pods) {
             if (measured(pod, taken)) {
                 boolean all = load.get().sharing() == Sharing.PER_POD;
-                double share = all ? total : serves(pod) ? total / serving : 0;
+                double share = all ? total : PodQueries.serves(pod) ? total / serving : 0;
                 long used = Math.min(Math.round(share), limit(pod, metric));
                 samples.put(pod.getMetadata().getName(), new HpaSample(used, taken, WINDOW));
             }
@@ -74,10 +74,6 @@ final class LoadMetrics {
     private Instant lastScrape() {
         long since = time.elapsed().toNanos() % EVERY.toNanos();
         return time.now().minusNanos(since);
-    }
-
-    private static boolean serves(Pod pod) {
-        return PodQueries.isReady(pod) && pod.getMetadata().getDeletionTimestamp() == null;
     }
 
     private static boolean measured(Pod pod, Instant taken) {

@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.simulator.controllers.hpa;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The load on the apps of one simulated cluster: what their pods' metrics are made from. An app is named by its stable
@@ -35,18 +35,9 @@ public final class LoadModel {
         }
     }
 
-    private record Key(String namespace, String app, String metric) implements Comparable<Key> {
-        @Override
-        public int compareTo(Key other) {
-            return text().compareTo(other.text());
-        }
+    private record Key(String namespace, String app, String metric) {}
 
-        private String text() {
-            return namespace + "/" + app + "/" + metric;
-        }
-    }
-
-    private final Map<Key, Load> loads = new TreeMap<>();
+    private final Map<Key, Load> loads = new HashMap<>();
 
     /** Sets one metric of an app, in place of an earlier one. */
     public LoadModel put(String namespace, String app, Load load) {

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.kube.Kind;
-import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerContext;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -45,10 +44,7 @@ public final class MetricsServer {
     }
 
     private List<GenericKubernetesResource> of(String namespace, Deployment app) {
-        Collection<Pod> pods = context.pods().list(namespace).stream()
-                .filter(pod -> Selector.matches(
-                        app.getSpec().getSelector(), pod.getMetadata().getLabels()))
-                .toList();
+        Collection<Pod> pods = context.pods().matching(namespace, app.getSpec().getSelector());
         Map<String, Map<String, HpaSample>> samples = new TreeMap<>();
         for (String resource : RESOURCES) {
             metrics.samples(namespace, app.getMetadata().getName(), resource, pods)

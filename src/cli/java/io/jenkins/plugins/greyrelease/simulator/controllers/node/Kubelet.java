@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.simulator.controllers.node;
 
-import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
@@ -102,8 +101,7 @@ public final class Kubelet {
 
     /** The first report after a start has another boot id, also where nobody has missed the node. */
     private void reportStart(String name) {
-        try {
-            Node node = NodeStatuses.started(host.api().get(Kind.NODE, null, name));
+        host.api().find(Kind.NODE, null, name).map(NodeStatuses::started).ifPresent(node -> {
             boolean marked = node.getStatus().getConditions().stream()
                     .anyMatch(each -> "Ready".equals(each.getType()) && !"True".equals(each.getStatus()));
             String message = "kubelet is posting ready status";
@@ -112,11 +110,7 @@ public final class Kubelet {
                             WHO,
                             Kind.NODE,
                             marked ? NodeStatuses.ready(node, "True", "KubeletReady", message, host.now()) : node);
-        } catch (KubeException gone) {
-            if (gone.reason() != KubeException.Reason.NOT_FOUND) {
-                throw gone;
-            }
-        }
+        });
     }
 
     private List<PodLife> on(String node) {

@@ -1,12 +1,10 @@
 package io.jenkins.plugins.greyrelease.simulator.controllers.node;
 
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.kube.ApiTimes;
 import io.jenkins.plugins.greyrelease.kube.Kind;
-import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.PodNeeds;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedApi;
@@ -89,28 +87,17 @@ final class KubeletHost {
         List<LocalObjectReference> named = pod.getSpec().getImagePullSecrets();
         return named != null
                 && named.stream().anyMatch(each -> name.equals(each.getName()))
-                && api.list(Kind.SECRET, pod.getMetadata().getNamespace(), null).stream()
-                        .anyMatch(each -> name.equals(each.getMetadata().getName()));
+                && api.find(Kind.SECRET, pod.getMetadata().getNamespace(), name).isPresent();
     }
 
     /** What a kubelet says of the first of these that the pod's namespace does not have; empty if it has them all. */
     Optional<String> unmet(Pod pod, List<PodNeeds.Need> needs) {
         String namespace = pod.getMetadata().getNamespace();
         return needs.stream()
-                .map(each -> each.unmet(find(each.kind(), namespace, each.name()), namespace))
+                .map(each ->
+                        each.unmet(api.find(each.kind(), namespace, each.name()).orElse(null), namespace))
                 .filter(each -> !each.isEmpty())
                 .findFirst();
-    }
-
-    private HasMetadata find(Kind<? extends HasMetadata> kind, String namespace, String name) {
-        try {
-            return api.get(kind, namespace, name);
-        } catch (KubeException e) {
-            if (e.reason() != KubeException.Reason.NOT_FOUND) {
-                throw e;
-            }
-            return null;
-        }
     }
 
     /** How long until the node has the image; two pods on a node wait for the same pull. */

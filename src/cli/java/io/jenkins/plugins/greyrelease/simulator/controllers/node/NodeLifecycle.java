@@ -6,13 +6,10 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.TaintBuilder;
 import io.fabric8.kubernetes.api.model.Toleration;
-import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
-import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.simulator.controllers.Controller;
 import io.jenkins.plugins.greyrelease.simulator.controllers.ControllerContext;
 import io.jenkins.plugins.greyrelease.simulator.controllers.PodQueries;
-import io.jenkins.plugins.greyrelease.simulator.controllers.WorkQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,26 +22,18 @@ import java.util.function.Supplier;
  * <p>Source: {@code nodelifecycle} and {@code tainteviction} of Kubernetes 1.34, with the default times. Left out:
  * zones in which most nodes are silent, where the real one evicts more slowly.
  */
-public final class NodeLifecycle implements Controller {
+public final class NodeLifecycle extends Controller {
     static final String WHO = "node-controller";
     static final Duration GRACE = Duration.ofSeconds(40);
     private static final long TOLERATED_SECONDS = 300;
     private static final String UNREACHABLE = "node.kubernetes.io/unreachable";
 
-    private final ControllerContext context;
     private final Kubelet kubelet;
-    private final WorkQueue queue;
 
     public NodeLifecycle(ControllerContext context, Kubelet kubelet, Supplier<Duration> delay) {
-        this.context = context;
+        super(context, delay);
         this.kubelet = kubelet;
-        this.queue = new WorkQueue(context.time(), delay, this::sync);
         kubelet.onHeartbeatChange(this::heartbeat);
-    }
-
-    @Override
-    public WorkQueue queue() {
-        return queue;
     }
 
     /** A new process learns of silent nodes from their old heartbeats. */
@@ -62,14 +51,10 @@ public final class NodeLifecycle implements Controller {
         }
     }
 
-    private void sync(String name) {
-        Node node;
-        try {
-            node = context.api().get(Kind.NODE, null, name);
-        } catch (KubeException e) {
-            if (e.reason() != KubeException.Reason.NOT_FOUND) {
-                throw e;
-            }
+    @Override
+    protected void sync(String name) {
+        Node node = context.api().find(Kind.NODE, null, name).orElse(null);
+        if (node == null) {
             return;
         }
         if (!kubelet.isDown(name)) {
@@ -111,35 +96,34 @@ public final class NodeLifecycle implements Controller {
     }
 
     private void markNotReady(Pod seen) {
-        ignoringGone(() -> {
-            Pod live = context.api()
-                    .get(
-                            Kind.POD,
-                            seen.getMetadata().getNamespace(),
-                            seen.getMetadata().getName());
-            if (!PodQueries.isReady(live)) {
-                return;
-            }
-            List<PodCondition> conditions = new ArrayList<>();
-            for (PodCondition each : live.getStatus().getConditions()) {
-                conditions.add(
-                        "Ready".equals(each.getType())
-                                ? each.edit()
-                                        .withStatus("False")
-                                        .withLastTransitionTime(context.now())
-                                        .build()
-                                : each);
-            }
-            context.api()
-                    .updateStatus(
-                            WHO,
-                            Kind.POD,
-                            live.edit()
-                                    .editStatus()
-                                    .withConditions(conditions)
-                                    .endStatus()
-                                    .build());
-        });
+        Pod live = context.api()
+                .find(
+                        Kind.POD,
+                        seen.getMetadata().getNamespace(),
+                        seen.getMetadata().getName())
+                .orElse(null);
+        if (live == null || !PodQueries.isReady(live)) {
+            return;
+        }
+        List<PodCondition> conditions = new ArrayList<>();
+        for (PodCondition each : live.getStatus().getConditions()) {
+            conditions.add(
+                    "Ready".equals(each.getType())
+                            ? each.edit()
+                                    .withStatus("False")
+                                    .withLastTransitionTime(context.now())
+                                    .build()
+                            : each);
+        }
+        context.api()
+                .updateStatus(
+                        WHO,
+                        Kind.POD,
+                        live.edit()
+                                .editStatus()
+                                .withConditions(conditions)
+                                .endStatus()
+                                .build());
     }
 
     private void taint(Node node, boolean unreachable) {
@@ -172,13 +156,7 @@ public final class NodeLifecycle implements Controller {
             }
             Duration left = tolerated.minus(tainted);
             if (left.isZero() || left.isNegative()) {
-                ignoringGone(() -> context.api()
-                        .delete(
-                                WHO,
-                                Kind.POD,
-                                each.getMetadata().getNamespace(),
-                                each.getMetadata().getName(),
-                                DeleteOptions.BACKGROUND));
+                context.api().deleteIfPresent(WHO, Kind.POD, each);
             } else {
                 queue.addAfter(node, left);
             }
@@ -192,15 +170,5 @@ public final class NodeLifecycle implements Controller {
             return Duration.ofSeconds(TOLERATED_SECONDS);
         }
         return own.getTolerationSeconds() == null ? null : Duration.ofSeconds(Math.max(0, own.getTolerationSeconds()));
-    }
-
-    private static void ignoringGone(Runnable write) {
-        try {
-            write.run();
-        } catch (KubeException e) {
-            if (e.reason() != KubeException.Reason.NOT_FOUND) {
-                throw e;
-            }
-        }
     }
 }

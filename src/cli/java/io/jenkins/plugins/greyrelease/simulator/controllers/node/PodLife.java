@@ -124,7 +124,7 @@ final class PodLife {
         for (int i = 0; i < containers.size(); i++) {
             One last = containers.get(i);
             if (last.state() != State.WAITING && last.state() != State.ENDED) {
-                set(i, new One(State.ENDED, "Error", "", host.now(), last.restarts(), TERMINATED));
+                containers.set(i, new One(State.ENDED, "Error", "", host.now(), last.restarts(), TERMINATED));
             }
             logs.get(i).end();
         }
@@ -236,7 +236,9 @@ final class PodLife {
     }
 
     private void waits(int i, String reason, String message) {
-        set(i, new One(State.WAITING, reason, message, null, containers.get(i).restarts()));
+        containers.set(
+                i,
+                new One(State.WAITING, reason, message, null, containers.get(i).restarts()));
         report();
     }
 
@@ -250,11 +252,11 @@ final class PodLife {
         ip = ip == null ? host.address() : ip;
         One before = containers.get(i);
         ImageBehaviour behaviour = behaviour(i);
-        set(i, new One(State.RUNNING, null, null, host.now(), before.restarts()));
+        containers.set(i, new One(State.RUNNING, null, null, host.now(), before.restarts()));
         boolean probed =
                 container(i).getReadinessProbe() != null || container(i).getStartupProbe() != null;
         if (behaviour.becomesReady() && !probed) {
-            set(i, new One(State.READY, null, null, host.now(), before.restarts()));
+            containers.set(i, new One(State.READY, null, null, host.now(), before.restarts()));
         }
         report();
         if ("Never".equals(pod.getSpec().getRestartPolicy())) {
@@ -297,7 +299,8 @@ final class PodLife {
         }
         later(work.takes(), () -> {
             int restarts = containers.get(i).restarts();
-            set(i, new One(State.ENDED, work.reason(), work.message(), host.now(), restarts, work.exitCode()));
+            containers.set(
+                    i, new One(State.ENDED, work.reason(), work.message(), host.now(), restarts, work.exitCode()));
             report();
             logs.get(i).end();
         });
@@ -305,7 +308,7 @@ final class PodLife {
 
     private void becomesReady(int i) {
         One before = containers.get(i);
-        set(i, new One(State.READY, null, null, before.since(), before.restarts()));
+        containers.set(i, new One(State.READY, null, null, before.since(), before.restarts()));
         report();
     }
 
@@ -314,38 +317,30 @@ final class PodLife {
         int crashes = before.restarts() + 1;
         Duration wait = ran.toSeconds() >= CRASHES_FORGOTTEN_SECONDS ? Duration.ZERO : PodTimes.backOff(crashes);
         String what = "back-off " + wait.toSeconds() + "s restarting failed container";
-        set(i, new One(State.CRASHED, "CrashLoopBackOff", what, host.now(), before.restarts()));
+        containers.set(i, new One(State.CRASHED, "CrashLoopBackOff", what, host.now(), before.restarts()));
         report();
         later(wait.plus(host.jitter()), () -> {
             One down = containers.get(i);
-            set(i, new One(down.state(), down.reason(), down.message(), down.since(), crashes));
+            containers.set(i, new One(down.state(), down.reason(), down.message(), down.since(), crashes));
             start(i);
         });
     }
 
     /** Writes the status, if the pod is still there and it says something new. */
     private void report() {
-        try {
-            Pod live = host.api()
-                    .get(
-                            Kind.POD,
-                            pod.getMetadata().getNamespace(),
-                            pod.getMetadata().getName());
-            if (!live.getMetadata().getUid().equals(pod.getMetadata().getUid())) {
-                return;
-            }
-            PodStatus status =
-                    PodStatuses.of(live, new PodStatuses.Facts(inits, containers, ip, startedAt, expired), host.now());
-            pod = host.api().updateStatus(Kubelet.WHO, Kind.POD, ShallowCopies.with(live, status));
-        } catch (KubeException gone) {
-            if (gone.reason() != KubeException.Reason.NOT_FOUND) {
-                throw gone;
-            }
+        Pod live = host.api()
+                .find(
+                        Kind.POD,
+                        pod.getMetadata().getNamespace(),
+                        pod.getMetadata().getName())
+                .orElse(null);
+        if (live == null
+                || !live.getMetadata().getUid().equals(pod.getMetadata().getUid())) {
+            return;
         }
-    }
-
-    private void set(int i, One one) {
-        containers.set(i, one);
+        PodStatus status =
+                PodStatuses.of(live, new PodStatuses.Facts(inits, containers, ip, startedAt, expired), host.now());
+        pod = host.api().updateStatus(Kubelet.WHO, Kind.POD, ShallowCopies.with(live, status));
     }
 
     private Container container(int i) {

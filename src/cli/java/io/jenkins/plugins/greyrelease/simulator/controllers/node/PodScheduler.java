@@ -137,8 +137,8 @@ public final class PodScheduler {
         return pod.getSpec().getVolumes().stream()
                 .filter(each -> each.getPersistentVolumeClaim() != null)
                 .map(each -> each.getPersistentVolumeClaim().getClaimName())
-                .filter(claim -> api.list(Kind.PVC, pod.getMetadata().getNamespace(), null).stream()
-                        .noneMatch(each -> each.getMetadata().getName().equals(claim)))
+                .filter(claim -> api.find(Kind.PVC, pod.getMetadata().getNamespace(), claim)
+                        .isEmpty())
                 .findFirst();
     }
 

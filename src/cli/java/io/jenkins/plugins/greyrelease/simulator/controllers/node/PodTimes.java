@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Probe;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,14 +38,14 @@ final class PodTimes {
         if (probe == null) {
             return begins;
         }
-        long period = Math.max(1, number(probe.getPeriodSeconds(), 10)) * 1000L;
+        long period = Math.max(1, Objects.requireNonNullElse(probe.getPeriodSeconds(), 10)) * 1000L;
         // probes count from the start of the container; those before the startup probe succeeded are not made
-        long at = number(probe.getInitialDelaySeconds(), 0) * 1000L;
+        long at = Objects.requireNonNullElse(probe.getInitialDelaySeconds(), 0) * 1000L;
         long earliest = Math.max(up.toMillis(), begins.toMillis());
         if (earliest > at) {
             at += (earliest - at + period - 1) / period * period;
         }
-        long more = Math.max(1, number(probe.getSuccessThreshold(), 1)) - 1L;
+        long more = Math.max(1, Objects.requireNonNullElse(probe.getSuccessThreshold(), 1)) - 1L;
         return Duration.ofMillis(at + more * period);
     }
 
@@ -96,9 +97,5 @@ final class PodTimes {
         Long given = pod.getMetadata().getDeletionGracePeriodSeconds();
         Long own = pod.getSpec().getTerminationGracePeriodSeconds();
         return given != null ? given : own != null ? own : 30;
-    }
-
-    private static int number(Integer value, int otherwise) {
-        return value == null ? otherwise : value;
     }
 }
