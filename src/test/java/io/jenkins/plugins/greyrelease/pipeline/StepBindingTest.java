@@ -103,6 +103,15 @@ class StepBindingTest {
 
     @ParameterizedTest
     @MethodSource("steps")
+    void aFormCreatesTheStepWithItsArguments(String name) throws Exception {
+        JenkinsBinding jenkins = new JenkinsBinding(spec(name));
+        assertThat(jenkins.submit(valid(name))).isExactlyInstanceOf(jenkins.type());
+        assertThat(jenkins.submit(valid(name)).arguments()).isEqualTo(valid(name));
+        assertThat(jenkins.submit(Map.of()).arguments()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("steps")
     void anUnnamedArgumentIsTheSoleParameter(String name) throws Exception {
         StepSpec spec = spec(name);
         JenkinsBinding jenkins = new JenkinsBinding(spec);

@@ -3,7 +3,6 @@ package io.jenkins.plugins.greyrelease.jenkins.freestyle;
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import io.jenkins.plugins.greyrelease.jenkins.step.NodeLabelsStep;
-import io.jenkins.plugins.greyrelease.step.node.NodeLabelsArgs;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
@@ -30,10 +29,5 @@ public final class NodeLabelsBuilder extends TaskBuilder {
     /** Its form. */
     @Extension
     @Symbol("greyNodeLabels")
-    public static class DescriptorImpl extends StepBuilderDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(NodeLabelsArgs.SPEC);
-        }
-    }
+    public static class DescriptorImpl extends StepBuilderDescriptor {}
 }

@@ -3,7 +3,6 @@ package io.jenkins.plugins.greyrelease.jenkins.freestyle;
 import hudson.Extension;
 import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import io.jenkins.plugins.greyrelease.jenkins.step.SonarGateStep;
-import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
@@ -30,10 +29,5 @@ public final class SonarGateBuilder extends TaskBuilder {
     /** Its form. */
     @Extension
     @Symbol("greySonarGate")
-    public static class DescriptorImpl extends StepBuilderDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(StepCatalog.SONAR_GATE);
-        }
-    }
+    public static class DescriptorImpl extends StepBuilderDescriptor {}
 }

@@ -19,12 +19,7 @@ public abstract class StepBuilder extends Builder {
 
     /** What the forms of these build steps have in common. */
     public abstract static class StepBuilderDescriptor extends BuildStepDescriptor<Builder> {
-        private final StepSpec spec;
-
-        /** @param spec of the step whose arguments it has */
-        protected StepBuilderDescriptor(StepSpec spec) {
-            this.spec = spec;
-        }
+        private final StepSpec spec = GreyStep.specOf(getClass().getEnclosingClass());
 
         @Override
         public String getDisplayName() {

@@ -1,10 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
-import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
-import java.util.Map;
-import org.jenkinsci.plugins.workflow.steps.Step;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
@@ -15,11 +12,6 @@ public final class BlueGreenStep extends NewVersionStep {
     @DataBoundConstructor
     public BlueGreenStep() {
         // missing arguments are reported when the step starts
-    }
-
-    @Override
-    public StepSpec spec() {
-        return CanaryBatchArgs.BLUE_GREEN;
     }
 
     public Object getHold() {
@@ -33,17 +25,5 @@ public final class BlueGreenStep extends NewVersionStep {
 
     /** Form and names. */
     @Extension
-    public static final class DescriptorImpl extends GreyStepDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(CanaryBatchArgs.BLUE_GREEN);
-        }
-
-        @Override
-        protected Step step(Map<String, Object> arguments) {
-            BlueGreenStep step = new BlueGreenStep();
-            arguments.forEach(step::set);
-            return step;
-        }
-    }
+    public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -1,10 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
-import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import java.util.Map;
-import org.jenkinsci.plugins.workflow.steps.Step;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
@@ -15,11 +12,6 @@ public final class CanaryBatchStep extends NewVersionStep {
     @DataBoundConstructor
     public CanaryBatchStep() {
         // missing arguments are reported when the step starts
-    }
-
-    @Override
-    public StepSpec spec() {
-        return StepCatalog.CANARY_BATCH;
     }
 
     public Object getBatches() {
@@ -87,17 +79,5 @@ public final class CanaryBatchStep extends NewVersionStep {
 
     /** Form and names. */
     @Extension
-    public static final class DescriptorImpl extends GreyStepDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(StepCatalog.CANARY_BATCH);
-        }
-
-        @Override
-        protected Step step(Map<String, Object> arguments) {
-            CanaryBatchStep step = new CanaryBatchStep();
-            arguments.forEach(step::set);
-            return step;
-        }
-    }
+    public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -1,12 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
-import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
-import java.util.Map;
-import org.jenkinsci.plugins.workflow.steps.Step;
-import org.jenkinsci.plugins.workflow.steps.StepContext;
-import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
@@ -20,16 +15,6 @@ public final class ClusterFailoverStep extends GreyStep {
     @DataBoundConstructor
     public ClusterFailoverStep() {
         // all arguments have setters, so that one error names all that are missing
-    }
-
-    @Override
-    public StepSpec spec() {
-        return ClusterFailoverArgs.SPEC;
-    }
-
-    @Override
-    public StepExecution start(StepContext context) throws Exception {
-        return ErrandExecution.of(this, context);
     }
 
     public Object getFrom() {
@@ -124,17 +109,5 @@ public final class ClusterFailoverStep extends GreyStep {
 
     /** Form and names. */
     @Extension
-    public static final class DescriptorImpl extends GreyStepDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(ClusterFailoverArgs.SPEC);
-        }
-
-        @Override
-        protected Step step(Map<String, Object> arguments) {
-            ClusterFailoverStep step = new ClusterFailoverStep();
-            arguments.forEach(step::set);
-            return step;
-        }
-    }
+    public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

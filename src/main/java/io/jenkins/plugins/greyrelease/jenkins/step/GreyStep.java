@@ -5,11 +5,14 @@ import io.jenkins.plugins.greyrelease.jenkins.step.GreyStepDescriptor.Unknown;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.step.PipelineValues;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
+import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 import org.jenkinsci.plugins.workflow.steps.Step;
+import org.jenkinsci.plugins.workflow.steps.StepContext;
+import org.jenkinsci.plugins.workflow.steps.StepExecution;
 
 /**
  * Base class of our steps: stores the arguments by name, exactly as given. Setters take any value, because Jenkins
@@ -50,7 +53,22 @@ public abstract class GreyStep extends Step {
     }
 
     /** The step's name and parameters. */
-    public abstract StepSpec spec();
+    public final StepSpec spec() {
+        return specOf(getClass());
+    }
+
+    /** Finds a step by the name of its class: {@code PdbGuardStep} and {@code PdbGuardBuilder} are {@code pdbGuard}. */
+    public static StepSpec specOf(Class<?> type) {
+        String name = type.getSimpleName().replaceFirst("(Step|Builder)$", "");
+        return StepCatalog.named(Character.toLowerCase(name.charAt(0)) + name.substring(1))
+                .orElseThrow(() -> new IllegalStateException(type + " is not named after a step in StepCatalog"));
+    }
+
+    /** Runs the step as a task. Releases and approvals have executions of their own. */
+    @Override
+    public StepExecution start(StepContext context) throws Exception {
+        return ErrandExecution.of(this, context);
+    }
 
     /**
      * Reads the arguments.

@@ -13,6 +13,7 @@ import io.jenkins.plugins.greyrelease.step.Parameter;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
+import java.lang.reflect.Constructor;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +35,7 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
     /** Jenkins' own key for a single argument without a name. */
     private static final String UNNAMED = "<anonymous>";
 
-    private final StepSpec spec;
-
-    /** @param spec the step's name and parameters */
-    protected GreyStepDescriptor(StepSpec spec) {
-        this.spec = spec;
-    }
+    private final StepSpec spec = GreyStep.specOf(getClass().getEnclosingClass());
 
     /**
      * Unknown arguments, hidden in a known one until the step starts and refuses them: Jenkins itself would only warn.
@@ -162,8 +158,18 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
         return step(FormValues.arguments(spec, formData::opt));
     }
 
-    /** Creates a step with these arguments. */
-    protected abstract Step step(Map<String, Object> arguments);
+    /** Creates a step with these arguments. Its only constructor takes the sole parameter, if the step has one. */
+    final GreyStep step(Map<String, Object> arguments) {
+        Constructor<?> constructor = getClass().getEnclosingClass().getConstructors()[0];
+        try {
+            GreyStep step = (GreyStep) constructor.newInstance(
+                    spec.sole().stream().map(arguments::get).toArray());
+            arguments.forEach(step::set);
+            return step;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot create the step " + spec.name(), e);
+        }
+    }
 
     /** Checks one field of the form; the rest of the path is its name. */
     @POST

@@ -1,59 +1,17 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
-import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.hpa.HpaPolicyArgs;
-import java.util.Map;
-import org.jenkinsci.plugins.workflow.steps.Step;
-import org.jenkinsci.plugins.workflow.steps.StepContext;
-import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
 /** {@code hpaPolicy}: autoscalers; what each argument means says {@link HpaPolicyArgs#SPEC}. */
-public final class HpaPolicyStep extends GreyStep {
+public final class HpaPolicyStep extends AppStep {
 
     /** No argument is needed where the job has defaults. */
     @DataBoundConstructor
     public HpaPolicyStep() {
         // missing arguments are reported when the step starts
-    }
-
-    @Override
-    public StepSpec spec() {
-        return HpaPolicyArgs.SPEC;
-    }
-
-    @Override
-    public StepExecution start(StepContext context) throws Exception {
-        return ErrandExecution.of(this, context);
-    }
-
-    public Object getApp() {
-        return given("app");
-    }
-
-    @DataBoundSetter
-    public void setApp(Object app) {
-        set("app", app);
-    }
-
-    public Object getNamespace() {
-        return given("namespace");
-    }
-
-    @DataBoundSetter
-    public void setNamespace(Object namespace) {
-        set("namespace", namespace);
-    }
-
-    public Object getClusters() {
-        return given("clusters");
-    }
-
-    @DataBoundSetter
-    public void setClusters(Object clusters) {
-        set("clusters", clusters);
     }
 
     public Object getMin() {
@@ -157,17 +115,5 @@ public final class HpaPolicyStep extends GreyStep {
 
     /** Form and names. */
     @Extension
-    public static final class DescriptorImpl extends GreyStepDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(HpaPolicyArgs.SPEC);
-        }
-
-        @Override
-        protected Step step(Map<String, Object> arguments) {
-            HpaPolicyStep step = new HpaPolicyStep();
-            arguments.forEach(step::set);
-            return step;
-        }
-    }
+    public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

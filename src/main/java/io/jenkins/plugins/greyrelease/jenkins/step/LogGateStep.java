@@ -1,10 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
-import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.gate.LogGateArgs;
-import java.util.Map;
-import org.jenkinsci.plugins.workflow.steps.Step;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
@@ -15,11 +12,6 @@ public final class LogGateStep extends VersionGateStep {
     @DataBoundConstructor
     public LogGateStep(Object pattern) {
         set("pattern", pattern);
-    }
-
-    @Override
-    public StepSpec spec() {
-        return LogGateArgs.SPEC;
     }
 
     public Object getPattern() {
@@ -37,17 +29,5 @@ public final class LogGateStep extends VersionGateStep {
 
     /** Form and names. */
     @Extension
-    public static final class DescriptorImpl extends GreyStepDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(LogGateArgs.SPEC);
-        }
-
-        @Override
-        protected Step step(Map<String, Object> arguments) {
-            LogGateStep step = new LogGateStep(arguments.get("pattern"));
-            arguments.forEach(step::set);
-            return step;
-        }
-    }
+    public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -1,10 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
-import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import java.util.Map;
-import org.jenkinsci.plugins.workflow.steps.Step;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
 import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
@@ -20,11 +17,6 @@ public final class ManualApprovalStep extends GreyStep {
     @DataBoundConstructor
     public ManualApprovalStep(Object message) {
         set("message", message);
-    }
-
-    @Override
-    public StepSpec spec() {
-        return StepCatalog.MANUAL_APPROVAL;
     }
 
     @Override
@@ -164,17 +156,5 @@ public final class ManualApprovalStep extends GreyStep {
 
     /** Form and names. */
     @Extension
-    public static final class DescriptorImpl extends GreyStepDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(StepCatalog.MANUAL_APPROVAL);
-        }
-
-        @Override
-        protected Step step(Map<String, Object> arguments) {
-            ManualApprovalStep step = new ManualApprovalStep(arguments.get("message"));
-            arguments.forEach(step::set);
-            return step;
-        }
-    }
+    public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -1,10 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
-import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.gate.MetricGateArgs;
-import java.util.Map;
-import org.jenkinsci.plugins.workflow.steps.Step;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
@@ -21,11 +18,6 @@ public final class MetricGateStep extends VersionGateStep {
     @DataBoundConstructor
     public MetricGateStep(Object metric) {
         set("metric", metric);
-    }
-
-    @Override
-    public StepSpec spec() {
-        return MetricGateArgs.SPEC;
     }
 
     public Object getMetric() {
@@ -147,17 +139,5 @@ public final class MetricGateStep extends VersionGateStep {
 
     /** Form and names. */
     @Extension
-    public static final class DescriptorImpl extends GreyStepDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(MetricGateArgs.SPEC);
-        }
-
-        @Override
-        protected Step step(Map<String, Object> arguments) {
-            MetricGateStep step = new MetricGateStep(arguments.get("metric"));
-            arguments.forEach(step::set);
-            return step;
-        }
-    }
+    public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

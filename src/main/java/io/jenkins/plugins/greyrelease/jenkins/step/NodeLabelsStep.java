@@ -1,12 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
-import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.node.NodeLabelsArgs;
-import java.util.Map;
-import org.jenkinsci.plugins.workflow.steps.Step;
-import org.jenkinsci.plugins.workflow.steps.StepContext;
-import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
@@ -17,16 +12,6 @@ public final class NodeLabelsStep extends GreyStep {
     @DataBoundConstructor
     public NodeLabelsStep() {
         // wrong arguments are reported when the step starts
-    }
-
-    @Override
-    public StepSpec spec() {
-        return NodeLabelsArgs.SPEC;
-    }
-
-    @Override
-    public StepExecution start(StepContext context) throws Exception {
-        return ErrandExecution.of(this, context);
     }
 
     public Object getFile() {
@@ -76,17 +61,5 @@ public final class NodeLabelsStep extends GreyStep {
 
     /** Form and names. */
     @Extension
-    public static final class DescriptorImpl extends GreyStepDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(NodeLabelsArgs.SPEC);
-        }
-
-        @Override
-        protected Step step(Map<String, Object> arguments) {
-            NodeLabelsStep step = new NodeLabelsStep();
-            arguments.forEach(step::set);
-            return step;
-        }
-    }
+    public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -1,41 +1,17 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
-import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
-import java.util.Map;
-import org.jenkinsci.plugins.workflow.steps.Step;
-import org.jenkinsci.plugins.workflow.steps.StepContext;
-import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
 /** {@code podExec}: a command in pods; what each argument means says {@link PodExecArgs#SPEC}. */
-public final class PodExecStep extends GreyStep {
+public final class PodExecStep extends AppStep {
 
     /** All arguments have setters. */
     @DataBoundConstructor
     public PodExecStep() {
         // wrong arguments are reported when the step starts
-    }
-
-    @Override
-    public StepSpec spec() {
-        return PodExecArgs.SPEC;
-    }
-
-    @Override
-    public StepExecution start(StepContext context) throws Exception {
-        return ErrandExecution.of(this, context);
-    }
-
-    public Object getApp() {
-        return given("app");
-    }
-
-    @DataBoundSetter
-    public void setApp(Object app) {
-        set("app", app);
     }
 
     public Object getCommand() {
@@ -45,24 +21,6 @@ public final class PodExecStep extends GreyStep {
     @DataBoundSetter
     public void setCommand(Object command) {
         set("command", command);
-    }
-
-    public Object getNamespace() {
-        return given("namespace");
-    }
-
-    @DataBoundSetter
-    public void setNamespace(Object namespace) {
-        set("namespace", namespace);
-    }
-
-    public Object getClusters() {
-        return given("clusters");
-    }
-
-    @DataBoundSetter
-    public void setClusters(Object clusters) {
-        set("clusters", clusters);
     }
 
     public Object getImage() {
@@ -139,17 +97,5 @@ public final class PodExecStep extends GreyStep {
 
     /** Form and names. */
     @Extension
-    public static final class DescriptorImpl extends GreyStepDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(PodExecArgs.SPEC);
-        }
-
-        @Override
-        protected Step step(Map<String, Object> arguments) {
-            PodExecStep step = new PodExecStep();
-            arguments.forEach(step::set);
-            return step;
-        }
-    }
+    public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -5,38 +5,11 @@ import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundSetter;
 
 /** Base class of the steps that release an app or roll it back: the arguments that they share. */
-public abstract class ReleaseStep extends GreyStep {
+public abstract class ReleaseStep extends AppStep {
 
     @Override
     public final StepExecution start(StepContext context) throws Exception {
         return ReleaseExecution.of(this, context);
-    }
-
-    public Object getApp() {
-        return given("app");
-    }
-
-    @DataBoundSetter
-    public void setApp(Object app) {
-        set("app", app);
-    }
-
-    public Object getNamespace() {
-        return given("namespace");
-    }
-
-    @DataBoundSetter
-    public void setNamespace(Object namespace) {
-        set("namespace", namespace);
-    }
-
-    public Object getClusters() {
-        return given("clusters");
-    }
-
-    @DataBoundSetter
-    public void setClusters(Object clusters) {
-        set("clusters", clusters);
     }
 
     public Object getMaxParallel() {

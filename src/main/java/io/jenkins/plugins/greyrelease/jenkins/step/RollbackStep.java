@@ -1,10 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
-import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import java.util.Map;
-import org.jenkinsci.plugins.workflow.steps.Step;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
@@ -15,11 +12,6 @@ public final class RollbackStep extends ReleaseStep {
     @DataBoundConstructor
     public RollbackStep() {
         // missing arguments are reported when the step starts
-    }
-
-    @Override
-    public StepSpec spec() {
-        return StepCatalog.ROLLBACK;
     }
 
     public Object getTo() {
@@ -61,17 +53,5 @@ public final class RollbackStep extends ReleaseStep {
 
     /** Form and names. */
     @Extension
-    public static final class DescriptorImpl extends GreyStepDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(StepCatalog.ROLLBACK);
-        }
-
-        @Override
-        protected Step step(Map<String, Object> arguments) {
-            RollbackStep step = new RollbackStep();
-            arguments.forEach(step::set);
-            return step;
-        }
-    }
+    public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

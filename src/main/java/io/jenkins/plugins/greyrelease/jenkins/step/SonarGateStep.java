@@ -1,12 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
-import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
-import java.util.Map;
-import org.jenkinsci.plugins.workflow.steps.Step;
-import org.jenkinsci.plugins.workflow.steps.StepContext;
-import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
@@ -17,16 +12,6 @@ public final class SonarGateStep extends GreyStep {
     @DataBoundConstructor
     public SonarGateStep() {
         // wrong arguments are reported when the step starts
-    }
-
-    @Override
-    public StepSpec spec() {
-        return StepCatalog.SONAR_GATE;
-    }
-
-    @Override
-    public StepExecution start(StepContext context) throws Exception {
-        return ErrandExecution.of(this, context);
     }
 
     public Object getProject() {
@@ -85,17 +70,5 @@ public final class SonarGateStep extends GreyStep {
 
     /** Form and names. */
     @Extension
-    public static final class DescriptorImpl extends GreyStepDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(StepCatalog.SONAR_GATE);
-        }
-
-        @Override
-        protected Step step(Map<String, Object> arguments) {
-            SonarGateStep step = new SonarGateStep();
-            arguments.forEach(step::set);
-            return step;
-        }
-    }
+    public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

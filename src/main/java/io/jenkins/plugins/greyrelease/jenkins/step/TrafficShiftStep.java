@@ -1,12 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import hudson.Extension;
-import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.release.TrafficShiftArgs;
-import java.util.Map;
-import org.jenkinsci.plugins.workflow.steps.Step;
-import org.jenkinsci.plugins.workflow.steps.StepContext;
-import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
@@ -20,16 +15,6 @@ public final class TrafficShiftStep extends GreyStep {
     @DataBoundConstructor
     public TrafficShiftStep(Object weight) {
         set("weight", weight);
-    }
-
-    @Override
-    public StepSpec spec() {
-        return TrafficShiftArgs.SPEC;
-    }
-
-    @Override
-    public StepExecution start(StepContext context) throws Exception {
-        return ErrandExecution.of(this, context);
     }
 
     public Object getWeight() {
@@ -47,17 +32,5 @@ public final class TrafficShiftStep extends GreyStep {
 
     /** Form and names. */
     @Extension
-    public static final class DescriptorImpl extends GreyStepDescriptor {
-        /** Made by Jenkins. */
-        public DescriptorImpl() {
-            super(TrafficShiftArgs.SPEC);
-        }
-
-        @Override
-        protected Step step(Map<String, Object> arguments) {
-            TrafficShiftStep step = new TrafficShiftStep(arguments.get("weight"));
-            arguments.forEach(step::set);
-            return step;
-        }
-    }
+    public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

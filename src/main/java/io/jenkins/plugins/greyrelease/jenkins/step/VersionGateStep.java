@@ -1,16 +1,9 @@
 package io.jenkins.plugins.greyrelease.jenkins.step;
 
-import org.jenkinsci.plugins.workflow.steps.StepContext;
-import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundSetter;
 
 /** Base class of the steps that compare two versions: the arguments that they share. */
 public abstract class VersionGateStep extends GreyStep {
-
-    @Override
-    public final StepExecution start(StepContext context) throws Exception {
-        return ErrandExecution.of(this, context);
-    }
 
     public Object getMeasure() {
         return given("measure");

@@ -90,6 +90,11 @@ public final class JenkinsBinding {
         return types;
     }
 
+    /** The step that a submitted form with these arguments creates. */
+    public GreyStep submit(Map<String, Object> arguments) {
+        return descriptor.step(arguments);
+    }
+
     /** What the snippet generator reads for a parameter. */
     public Object get(GreyStep step, String name) throws ReflectiveOperationException {
         return type.getMethod("get" + capital(name)).invoke(step);

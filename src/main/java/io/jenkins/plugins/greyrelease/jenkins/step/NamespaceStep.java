@@ -1,0 +1,25 @@
+package io.jenkins.plugins.greyrelease.jenkins.step;
+
+import org.kohsuke.stapler.DataBoundSetter;
+
+/** Base class of the steps that work in a namespace of several clusters. */
+public abstract class NamespaceStep extends GreyStep {
+
+    public Object getNamespace() {
+        return given("namespace");
+    }
+
+    @DataBoundSetter
+    public void setNamespace(Object namespace) {
+        set("namespace", namespace);
+    }
+
+    public Object getClusters() {
+        return given("clusters");
+    }
+
+    @DataBoundSetter
+    public void setClusters(Object clusters) {
+        set("clusters", clusters);
+    }
+}
