@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.StreamSupport;
 
 /** The record of an approval as JSON: to keep, to read again, and for others to read. */
 public final class ApprovalJson {
@@ -34,7 +33,7 @@ public final class ApprovalJson {
         node.put("asked", approval.asked().toString());
         approval.deadline().ifPresent(end -> node.put("deadline", end.toString()));
         rules(node.putObject("rules"), approval.rules());
-        ballot(node.putObject("ballot"), approval.ballot());
+        approval.ballot().parts().forEach(node.putObject("ballot")::put);
         ObjectNode shown = node.putObject("shown");
         approval.shown().forEach((place, since) -> shown.put(place, since.toString()));
         var votes = node.putArray("votes");
@@ -65,9 +64,6 @@ public final class ApprovalJson {
                 .put("zone", window.zone().getId()));
     }
 
-    private static void ballot(ObjectNode node, VoteSubject ballot) {
-        ballot.parts().forEach(node::put);
-    }
 
     private static void cast(ObjectNode node, RecordedVote cast) {
         vote(node, cast.vote());
@@ -81,7 +77,7 @@ public final class ApprovalJson {
         node.put("at", vote.at().toString());
         node.put("comment", vote.comment());
         node.put("from", vote.from());
-        ballot(node.putObject("ballot"), vote.ballot());
+        vote.ballot().parts().forEach(node.putObject("ballot")::put);
     }
 
     private static void outcome(ObjectNode node, Approval approval) {
@@ -112,10 +108,7 @@ public final class ApprovalJson {
         try {
             JsonNode node = Json.readTree(text);
             Map<String, Instant> shown = new LinkedHashMap<>();
-            node.path("shown")
-                    .properties()
-                    .forEach(each -> shown.put(
-                            each.getKey(), Instant.parse(each.getValue().asText())));
+            Json.textFields(node.path("shown")).forEach((place, since) -> shown.put(place, Instant.parse(since)));
             List<RecordedVote> casts = new ArrayList<>();
             node.path("votes").forEach(each -> casts.add(new RecordedVote(readVote(each), readObjection(each))));
             List<Approval.Note> notes = new ArrayList<>();
@@ -159,16 +152,11 @@ public final class ApprovalJson {
     }
 
     private static ApprovalRules readRules(JsonNode node) {
-        var delegates = new LinkedHashMap<String, String>();
-        node.path("delegates")
-                .properties()
-                .forEach(each -> delegates.put(each.getKey(), each.getValue().asText()));
         JsonNode window = node.path("window");
         return new ApprovalRules(
                 texts(node.path("approvers")),
                 node.path("quorum").asInt(),
-                node.path("separateDuties").asBoolean(),
-                delegates,
+                node.path("separateDuties").asBoolean(), Json.textFields(node.path("delegates")),
                 node.path("commentNeeded").asBoolean(),
                 window.isMissingNode()
                         ? Optional.empty()
@@ -214,7 +202,7 @@ public final class ApprovalJson {
     }
 
     private static List<String> texts(JsonNode node) {
-        return StreamSupport.stream(node.spliterator(), false)
+        return Json.elements(node)
                 .map(JsonNode::asText)
                 .toList();
     }

@@ -86,17 +86,9 @@ public record IsolatedPod(
         String text = annotations == null ? "" : annotations.getOrDefault(MARK, "");
         try {
             JsonNode note = Json.readTree(text);
-            Map<String, String> removed = new TreeMap<>();
-            note.path("labels")
-                    .properties()
-                    .forEach(each -> removed.put(each.getKey(), each.getValue().asText()));
-            return Optional.of(new IsolatedPod(
-                    cluster,
-                    pod,
-                    note.path("app").asText(),
+            return Optional.of(new IsolatedPod(cluster, pod, note.path("app").asText(),
                     note.path("by").asText(),
-                    Optional.of(Instant.parse(note.path("at").asText())),
-                    removed));
+                    Optional.of(Instant.parse(note.path("at").asText())), Json.textFields(note.path("labels"))));
         } catch (JsonProcessingException | DateTimeException e) {
             // somebody edited the annotation: the pod is isolated all the same
             return Optional.of(new IsolatedPod(cluster, pod, "", "", Optional.empty(), Map.of()));

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.gitlab;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
 import io.jenkins.plugins.greyrelease.http.HttpCaller;
@@ -22,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.StreamSupport;
 
 /** A GitLab. Thread-safe; no call blocks, and each fails with {@link HttpFailure}. */
 public final class GitLab {
@@ -93,7 +93,7 @@ public final class GitLab {
      */
     private static CompletableFuture<Place> place(
             String id, JsonNode requests, Supplier<CompletableFuture<JsonNode>> refs) {
-        List<JsonNode> open = StreamSupport.stream(requests.spliterator(), false)
+        List<JsonNode> open = Json.elements(requests)
                 .filter(each -> !each.path("state").asText().equals("closed"))
                 .toList();
         if (open.isEmpty()) {
@@ -122,14 +122,7 @@ public final class GitLab {
             body.put("target_url", page);
         }
         String statuses = "/projects/" + encoded(project) + "/statuses/" + commit.id();
-        return call("set the status of " + commit.id(), "POST", statuses, body).handle((done, failure) -> {
-            if (failure == null
-                    || Causes.of(failure) instanceof HttpFailure http
-                            && http.answer().contains(SAME)) {
-                return null;
-            }
-            throw new CompletionException(Causes.of(failure));
-        });
+        return Futures.recover(call("set the status of " + commit.id(), "POST", statuses, body).thenApply(done -> null), cause -> cause instanceof HttpFailure http && http.answer().contains(SAME), null);
     }
 
     /**
@@ -168,17 +161,14 @@ public final class GitLab {
                 .thenCompose(id -> id.isEmpty()
                         ? call(doing, "POST", notes, body)
                         : call(doing, "PUT", notes + "/" + id.get(), body)
-                                .exceptionallyCompose(failure -> HttpFailure.in(failure)
-                                        .filter(http -> http.reason() == Reason.FORBIDDEN)
-                                        .map(notOurs -> call(doing, "POST", notes, body))
-                                        .orElseGet(() -> CompletableFuture.failedFuture(failure))))
+                                .exceptionallyCompose(failure -> HttpFailure.is(failure, Reason.FORBIDDEN) ? call(doing, "POST", notes, body) : CompletableFuture.failedFuture(failure)))
                 .thenApply(done -> null);
     }
 
     private CompletableFuture<Optional<Long>> own(String notes, String doing, String mark, int page) {
         String query = "?sort=desc&order_by=created_at&per_page=" + PAGE + "&page=" + page;
         return answer(doing, "GET", notes + query, Map.of()).thenCompose(answer -> {
-            Optional<Long> mine = StreamSupport.stream(answer.json().spliterator(), false)
+            Optional<Long> mine = Json.elements(answer.json())
                     .filter(each -> each.path("body").asText().startsWith(mark))
                     .findFirst()
                     .map(each -> each.path("id").asLong());
@@ -196,7 +186,7 @@ public final class GitLab {
 
     private CompletableFuture<HttpAnswer> answer(String doing, String method, String path, Map<String, Object> body) {
         try {
-            Optional<byte[]> json = body.isEmpty() ? Optional.empty() : Optional.of(Json.writeValueAsBytes(body));
+            Optional<byte[]> json = body.isEmpty() ? Optional.empty() : Optional.of(Json.bytes(body));
             return caller.json(doing, method, URI.create(url + "/api/v4" + path), json, token(login.get()))
                     .exceptionally(failure -> {
                         throw explained(doing, failure);
@@ -205,8 +195,6 @@ public final class GitLab {
             // the credentials cannot be had
             return CompletableFuture.failedFuture(
                     new HttpFailure(caller.system(), doing, Reason.UNAUTHORIZED, 0, e.getMessage(), ""));
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("a text that is none, for GitLab", e);
         }
     }
 
@@ -215,12 +203,7 @@ public final class GitLab {
         Throwable cause = Causes.of(failure);
         return new CompletionException(
                 cause instanceof HttpFailure http && http.reason() == Reason.NOT_FOUND
-                        ? new HttpFailure(
-                                http.system(),
-                                doing,
-                                http.reason(),
-                                http.status(),
-                                http.answer(),
+                        ? http.reworded(doing,
                                 "check project and commit, and that its account is a member of the project, at least a"
                                         + " Developer")
                         : cause);

@@ -5,7 +5,6 @@ import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.notify.Notice;
 import io.jenkins.plugins.greyrelease.notify.RecentIds;
 import io.jenkins.plugins.greyrelease.notify.RunFollower;
-import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,12 +118,7 @@ public final class LinkedCommit extends RunFollower {
         }
 
         CompletableFuture<Void> all() {
-            return gitlab.find(link.project(), link.id().isEmpty() ? link.commit() : link.id())
-                    .thenCompose(this::write)
-                    .exceptionally(failure -> {
-                        failed.add(HttpFailure.words(Causes.of(failure)));
-                        return null;
-                    });
+            return gitlab.find(link.project(), link.id().isEmpty() ? link.commit() : link.id()).thenCompose(this::write).exceptionally(this::noteFailure);
         }
 
         /** What GitLab knows by now, noted in what has become of the link meanwhile. */
@@ -158,10 +152,9 @@ public final class LinkedCommit extends RunFollower {
 
         /** One call after the other: GitLab limits how many come at once. */
         private CompletableFuture<Void> then(CompletableFuture<Void> before, Supplier<CompletableFuture<Void>> next) {
-            return before.thenCompose(done -> next.get()).exceptionally(failure -> {
-                failed.add(HttpFailure.words(Causes.of(failure)));
-                return null;
-            });
+            return before.thenCompose(done -> next.get()).exceptionally(this::noteFailure); }
+
+ private Void noteFailure(Throwable failure) { failed.add(HttpFailure.words(failure)); return null;
         }
 
         /** What begins again is another deployment. */

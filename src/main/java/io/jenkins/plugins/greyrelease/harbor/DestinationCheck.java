@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.image.Registry;
 import io.jenkins.plugins.greyrelease.image.copy.ImageVerification;
 import io.jenkins.plugins.greyrelease.image.copy.SignatureSearch;
@@ -32,7 +34,7 @@ final class DestinationCheck {
                         if (!is) {
                             lacks.add("a signature");
                         }
-                        return tagged(lacks, 0);
+                        return Futures.inOrder(request.tags(), tag -> checkTag(tag, lacks)).thenApply(done -> lacks);
                     });
                 });
     }
@@ -49,18 +51,12 @@ final class DestinationCheck {
                 : CompletableFuture.completedFuture(true);
     }
 
-    private CompletableFuture<List<String>> tagged(List<String> lacks, int next) {
-        if (next == request.tags().size()) {
-            return CompletableFuture.completedFuture(lacks);
-        }
-        String tag = request.tags().get(next);
-        return there.stored(request.repository(), tag).thenCompose(found -> {
+    private CompletableFuture<Void> checkTag(String tag, List<String> lacks) { return there.stored(request.repository(), tag).thenAccept(found -> {
             if (found.map(Registry.Stored::digest)
                     .filter(request.digest()::equals)
                     .isEmpty()) {
                 lacks.add("its tag " + tag);
             }
-            return tagged(lacks, next + 1);
         });
     }
 }

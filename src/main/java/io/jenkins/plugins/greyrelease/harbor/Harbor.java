@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.harbor.api.ApiClient;
@@ -22,8 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -72,9 +73,7 @@ public final class Harbor {
 
     /** All replication policies. */
     CompletableFuture<List<HarborPolicy>> policies() {
-        return pages(
-                        "list replication policies",
-                        (client, page) -> call(client, c -> new ReplicationApi(c).listPolicies(page, PAGE)))
+        return pages("list replication policies", page -> c -> new ReplicationApi(c).listPolicies(page, PAGE))
                 .thenApply(all -> all.stream().map(HarborAnswers::policy).toList());
     }
 
@@ -97,7 +96,7 @@ public final class Harbor {
     CompletableFuture<Optional<String>> task(long execution, String repository) {
         return pages(
                         "list the tasks of replication execution " + execution,
-                        (client, page) -> call(client, c -> new ReplicationApi(c).listTasks(execution, page, PAGE)))
+                        page -> c -> new ReplicationApi(c).listTasks(execution, page, PAGE))
                 .thenApply(all -> HarborAnswers.task(all, repository));
     }
 
@@ -120,15 +119,8 @@ public final class Harbor {
     /** Begins a scan; one that is under way already is as good. */
     CompletableFuture<Void> beginScan(String repository, String digest) {
         String[] at = project(repository);
-        return call(client("scan " + repository + "@" + digest), c -> new ArtifactApi(c)
-                        .scanArtifact(at[0], at[1], digest))
-                .exceptionally(failure -> {
-                    if (Causes.of(failure) instanceof HttpFailure refused
-                            && refused.reason() == HttpFailure.Reason.CONFLICT) {
-                        return null;
-                    }
-                    throw new CompletionException(Causes.of(failure));
-                });
+        CompletableFuture<Void> begun = call(client("scan " + repository + "@" + digest), c -> new ArtifactApi(c).scanArtifact(at[0], at[1], digest));
+return Futures.recover(begun, cause -> HttpFailure.is(cause, HttpFailure.Reason.CONFLICT), null);
     }
 
     /**
@@ -153,13 +145,13 @@ public final class Harbor {
     }
 
     private <T> CompletableFuture<List<T>> pages(
-            String doing, BiFunction<ApiClient, Integer, CompletableFuture<List<T>>> read) {
+            String doing, IntFunction<Call<List<T>>> read) {
         return from(1, client(doing), read, new ArrayList<>());
     }
 
     private <T> CompletableFuture<List<T>> from(
-            int page, ApiClient client, BiFunction<ApiClient, Integer, CompletableFuture<List<T>>> read, List<T> all) {
-        return read.apply(client, page).thenCompose(some -> {
+            int page, ApiClient client, IntFunction<Call<List<T>>> read, List<T> all) {
+        return call(client, read.apply(page)).thenCompose(some -> {
             all.addAll(some);
             return some.size() < PAGE || page == MOST_PAGES
                     ? CompletableFuture.completedFuture(all)

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
+import java.util.function.Supplier;
+
 import io.jenkins.plugins.greyrelease.image.Registry;
 import io.jenkins.plugins.greyrelease.image.copy.CopyProgress;
 import io.jenkins.plugins.greyrelease.image.copy.CopyResult;
@@ -43,18 +45,13 @@ final class LinkSync {
      * @param deadline on the scheduler's monotonic clock
      * @param halted why nothing more is to be done; empty: go on
      */
-    record Surroundings(Scheduler scheduler, Ids ids, Consumer<String> log, Duration deadline, HaltReason halted) {
+    record Surroundings(Scheduler scheduler, Ids ids, Consumer<String> log, Duration deadline, Supplier<Optional<String>> halted) {
         Duration left() {
             Duration left = deadline.minus(scheduler.elapsed());
             return left.isNegative() ? Duration.ZERO : left;
         }
     }
 
-    /** Why nothing more is to be done. */
-    @FunctionalInterface
-    interface HaltReason {
-        Optional<String> get();
-    }
 
     /** What an image lacks, or where it is not allowed to be: no failure of a call. */
     static final class UndeliveredException extends RuntimeException {
@@ -184,8 +181,8 @@ final class LinkSync {
     private CompletableFuture<SyncedImage> copy() {
         CopyTask task =
                 new CopyTask(request.repository(), request.digest(), request.tags(), List.of(), request.signed());
-        Registry source = new CancellableRegistry(from.registry(), around.halted()::get, around.scheduler());
-        Registry destination = new CancellableRegistry(there, around.halted()::get, around.scheduler());
+        Registry source = new CancellableRegistry(from.registry(), around.halted(), around.scheduler());
+        Registry destination = new CancellableRegistry(there, around.halted(), around.scheduler());
         return new ImageCopy(source, destination, around.scheduler(), BLOBS_AT_ONCE)
                 .copy(task, this::progress)
                 .thenApply(copied -> new SyncedImage(words(copied)));

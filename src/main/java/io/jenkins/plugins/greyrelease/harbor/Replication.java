@@ -114,10 +114,7 @@ public final class Replication {
             missing("it is not followed any more; Harbor goes on with it");
             return;
         }
-        there.get().whenComplete((is, failure) -> {
-            if (failure == null && is) {
-                arrived(execution);
-            } else if (looksAfterTheEnd > 0) {
+        unlessThere(execution, failure -> { if (looksAfterTheEnd > 0) {
                 again(execution, failure);
             } else {
                 ask(execution);
@@ -134,10 +131,7 @@ public final class Replication {
 
     /** The execution that was under way may have brought the image, or have begun before it was there. */
     private void startAgain(long skipped) {
-        there.get().whenComplete((is, failure) -> {
-            if (failure == null && is) {
-                arrived(skipped);
-            } else if (stopped || scheduler.elapsed().compareTo(deadline) >= 0) {
+        unlessThere(skipped, failure -> { if (stopped || scheduler.elapsed().compareTo(deadline) >= 0) {
                 missing("the time is up; another execution of the policy is still under way");
             } else {
                 start();
@@ -159,7 +153,7 @@ public final class Replication {
                     if (failure != null && passing(failure)) {
                         tell(Causes.words(failure));
                     } else if (failure != null) {
-                        said = gone(failure)
+                        said = HttpFailure.is(failure, Reason.NOT_FOUND)
                                 ? "execution " + execution + " is gone, its policy was deleted meanwhile"
                                 : Causes.words(failure);
                         looksAfterTheEnd = 1;
@@ -194,15 +188,9 @@ public final class Replication {
         if (scheduler.elapsed().compareTo(deadline) < 0) {
             later(execution);
         } else {
-            there.get().whenComplete((is, failure) -> {
-                if (failure == null && is) {
-                    arrived(execution);
-                } else {
-                    missing("the time is up; Harbor goes on with it, if it does");
-                }
-            });
-        }
-    }
+            unlessThere(execution, failure -> missing("the time is up; Harbor goes on with it, if it does")); } }
+
+    private void unlessThere(long execution, Consumer<Throwable> otherwise) { there.get().whenComplete((is, failure) -> { if (failure == null && is) { arrived(execution); } else { otherwise.accept(failure); } }); }
 
     /** What the execution says now is told only if it is anything but that it succeeded. */
     private void arrived(long execution) {
@@ -231,7 +219,4 @@ public final class Replication {
         return Causes.of(failure) instanceof HttpFailure known && known.passing();
     }
 
-    private static boolean gone(Throwable failure) {
-        return Causes.of(failure) instanceof HttpFailure known && known.reason() == Reason.NOT_FOUND;
-    }
 }

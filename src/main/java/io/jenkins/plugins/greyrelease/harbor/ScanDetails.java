@@ -1,11 +1,11 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
+import io.jenkins.plugins.greyrelease.runtime.Json;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.image.registry.HarborArtifacts;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,10 +30,7 @@ final class ScanDetails {
     /** Whether one of the images of a list is being scanned, or waits for its turn: the summary does not say so. */
     CompletableFuture<Boolean> underWay() {
         return harbor.read("look at the platforms of " + shown(), artifact).thenCompose(list -> {
-            List<CompletableFuture<Optional<Scan>>> scans = new ArrayList<>();
-            list.path("references")
-                    .forEach(each -> scans.add(
-                            harbor.scan(repository, each.path("child_digest").asText())));
+            var scans = Json.elements(list.path("references")).map(each -> harbor.scan(repository, each.path("child_digest").asText())).toList();
             return Futures.all(scans)
                     .thenApply(all -> all.stream().flatMap(Optional::stream).anyMatch(Scan::running));
         });

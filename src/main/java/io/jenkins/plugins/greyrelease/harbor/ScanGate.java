@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
@@ -75,10 +77,7 @@ public final class ScanGate {
     }
 
     private void look() {
-        harbor.scan(repository, digest).whenComplete((scan, failure) -> {
-            if (failure != null) {
-                verdict.completeExceptionally(Causes.of(failure));
-            } else if (scan.filter(Scan::done).isPresent()) {
+        Futures.onSuccess(harbor.scan(repository, digest), verdict, scan -> { if (scan.filter(Scan::done).isPresent()) {
                 judge(scan.get());
             } else if (stopped || scheduler.elapsed().compareTo(deadline) >= 0) {
                 String is = scan.map(known -> "says " + known.end()).orElse("has not begun");
@@ -95,10 +94,7 @@ public final class ScanGate {
 
     /** Other images of the list are done: the rest waits for the scanner, or failed. */
     private void finish(Optional<Scan> before) {
-        details.underWay().whenComplete((is, failure) -> {
-            if (failure != null) {
-                verdict.completeExceptionally(Causes.of(failure));
-            } else if (is) {
+        Futures.onSuccess(details.underWay(), verdict, is -> { if (is) {
                 later();
             } else {
                 begin(before);
@@ -113,13 +109,7 @@ public final class ScanGate {
             return;
         }
         begun++;
-        harbor.beginScan(repository, digest).whenComplete((done, failure) -> {
-            if (failure == null) {
-                later();
-            } else {
-                verdict.completeExceptionally(Causes.of(failure));
-            }
-        });
+        Futures.onSuccess(harbor.beginScan(repository, digest), verdict, done -> later());
     }
 
     private void later() {

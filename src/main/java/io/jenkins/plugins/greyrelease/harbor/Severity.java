@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
+import java.util.stream.Stream;
+
 import java.util.Locale;
 import java.util.Optional;
 
@@ -14,12 +16,7 @@ public enum Severity {
 
     /** Reads Harbor's word; empty for {@code Unknown} and others: nobody knows how bad that is. */
     static Optional<Severity> of(String word) {
-        for (Severity each : values()) {
-            if (each.name().equalsIgnoreCase(word)) {
-                return Optional.of(each);
-            }
-        }
-        return Optional.empty();
+        return Stream.of(values()).filter(each -> each.name().equalsIgnoreCase(word)).findFirst();
     }
 
     /** As people write it: {@code high}. */

@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.harbor;
 
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -68,7 +67,7 @@ public record SyncRoute(Harbor keeper, HarborPolicy policy) {
 
     private static String lack(List<HarborPolicy> reaching) {
         List<String> names =
-                new ArrayList<>(reaching.stream().map(p -> "'" + p.name() + "'").toList());
+                reaching.stream().map(p -> "'" + p.name() + "'").toList();
         return names.isEmpty()
                 ? "has no replication policy between the two"
                 : "has replication policies between the two that do not bring this image, or are off: "

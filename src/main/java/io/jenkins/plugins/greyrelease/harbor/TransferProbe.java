@@ -1,13 +1,13 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
-import io.jenkins.plugins.greyrelease.image.Manifest;
 import io.jenkins.plugins.greyrelease.image.Registry;
 import io.jenkins.plugins.greyrelease.image.copy.CopyProgress;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,34 +53,22 @@ final class TransferProbe {
             manifest.blobs().stream()
                     .filter(blob -> missing.putIfAbsent(blob.digest(), blob) == null)
                     .forEach(blob -> total += blob.size());
-            return children(source, manifest, 0);
+            return Futures.inOrder(manifest.manifests(), child -> read(source, child.digest()));
         });
     }
 
-    private CompletableFuture<Void> children(Registry source, Manifest manifest, int next) {
-        return next == manifest.manifests().size()
-                ? CompletableFuture.completedFuture(null)
-                : read(source, manifest.manifests().get(next).digest())
-                        .thenCompose(read -> children(source, manifest, next + 1));
-    }
 
     /** Asks the destination for what was missing the last time. */
     CompletableFuture<CopyProgress> look() {
-        return look(new ArrayList<>(missing.values()), 0)
+        return Futures.inOrder(List.copyOf(missing.values()), this::look)
                 .thenApply(looked ->
                         new CopyProgress(arrived, total, scheduler.elapsed().minus(begun)));
     }
 
-    private CompletableFuture<Void> look(List<Descriptor> at, int next) {
-        if (next == at.size()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        Descriptor blob = at.get(next);
-        return there.has(repository, blob.digest()).thenCompose(is -> {
+    private CompletableFuture<Void> look(Descriptor blob) { return there.has(repository, blob.digest()).thenAccept(is -> {
             if (is && missing.remove(blob.digest()) != null) {
                 arrived += blob.size();
             }
-            return look(at, next + 1);
         });
     }
 }

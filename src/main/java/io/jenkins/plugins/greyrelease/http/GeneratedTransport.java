@@ -34,7 +34,7 @@ public final class GeneratedTransport extends AsyncClient {
         DirectFuture<HttpResponse<T>> answer = new DirectFuture<>();
         caller.send(doing, with.build()).whenComplete((reply, failure) -> {
             if (failure == null) {
-                hand(request, reply, handler, answer);
+                InProcessResponse.give(request, reply.status(), reply.headers(), handler, reader -> new Whole(reader, reply.bytes()), answer);
             } else {
                 answer.completeExceptionally(Causes.of(failure));
             }
@@ -42,11 +42,6 @@ public final class GeneratedTransport extends AsyncClient {
         return answer;
     }
 
-    private static <T> void hand(
-            HttpRequest request, HttpAnswer reply, BodyHandler<T> handler, CompletableFuture<HttpResponse<T>> answer) {
-        InProcessResponse.give(
-                request, reply.status(), reply.headers(), handler, reader -> new Whole(reader, reply.bytes()), answer);
-    }
 
     /** Gives everything at the first request. */
     private static final class Whole implements Flow.Subscription {

@@ -134,4 +134,14 @@ public final class HttpFailure extends RuntimeException {
     public boolean passing() {
         return answer.reason.passing;
     }
+
+    /** Whether a call failed for the reason. */
+    public static boolean is(Throwable thrown, Reason reason) {
+        return Causes.of(thrown) instanceof HttpFailure failure && failure.reason() == reason;
+    }
+
+    /** The same response, reported for another action and with other advice. */
+    public HttpFailure reworded(String doing, String advice) {
+        return new HttpFailure(system, doing, reason(), status(), answer(), advice);
+    }
 }

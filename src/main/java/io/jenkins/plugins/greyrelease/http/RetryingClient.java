@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.http;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.runtime.AdminLog;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
@@ -143,7 +145,7 @@ public final class RetryingClient extends AsyncClient {
             answer.whenCompleteAsync(
                     (response, failure) -> {
                         timer.cancel();
-                        complete(either, response, failure);
+                        Futures.complete(either, response, Causes.of(failure));
                     },
                     scheduler);
             result.whenComplete((response, failure) -> {
@@ -219,11 +221,4 @@ public final class RetryingClient extends AsyncClient {
         return failure instanceof HttpTimeoutException ? "no answer in time" : "the connection broke";
     }
 
-    private static <T> void complete(CompletableFuture<T> future, T value, Throwable failure) {
-        if (failure == null) {
-            future.complete(value);
-        } else {
-            future.completeExceptionally(Causes.of(failure));
-        }
-    }
 }

@@ -1,7 +1,8 @@
 package io.jenkins.plugins.greyrelease.image;
 
+import io.jenkins.plugins.greyrelease.runtime.Hashes;
+
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
@@ -39,12 +40,12 @@ public record Digest(String algorithm, String hex) {
 
     /** The SHA-256 of some bytes. */
     public static Digest sha256(byte[] bytes) {
-        return new Digest("sha256", HexFormat.of().formatHex(hash("SHA-256").digest(bytes)));
+        return new Digest("sha256", HexFormat.of().formatHex(Hashes.digest("SHA-256").digest(bytes)));
     }
 
     /** A fresh computation of this digest's algorithm. */
     public MessageDigest computation() {
-        return hash(algorithm.equals("sha256") ? "SHA-256" : "SHA-512");
+        return Hashes.digest(algorithm.equals("sha256") ? "SHA-256" : "SHA-512");
     }
 
     /** Whether a finished computation gave this digest. */
@@ -52,13 +53,6 @@ public record Digest(String algorithm, String hex) {
         return hex.equals(HexFormat.of().formatHex(computed.digest()));
     }
 
-    private static MessageDigest hash(String name) {
-        try {
-            return MessageDigest.getInstance(name);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java runtime has no " + name, e);
-        }
-    }
 
     /** The first twelve hex digits, for tables and progress. */
     public String shown() {

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.image;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.http.HttpFailure.Reason;
 import io.jenkins.plugins.greyrelease.image.VerifiedBody.WrongBytesException;
@@ -121,13 +123,7 @@ public final class FileTrees {
                 bytes.close();
                 names.close();
             });
-            bytes.openAt(0).whenComplete((opened, failure) -> {
-                if (failure == null) {
-                    readOn();
-                } else {
-                    result.completeExceptionally(failure);
-                }
-            });
+            Futures.onSuccess(bytes.openAt(0), result, opened -> readOn());
             return result;
         }
 

@@ -44,14 +44,10 @@ public final class Limiter {
                 ended();
                 return;
             }
-            CompletableFuture<T> begun = begin(something);
+            CompletableFuture<T> begun = Futures.attempt(something);
             begun.whenComplete((value, failure) -> {
                 ended();
-                if (failure == null) {
-                    result.complete(value);
-                } else {
-                    result.completeExceptionally(failure);
-                }
+                Futures.complete(result, value, failure);
             });
             result.exceptionally(failure -> {
                 begun.completeExceptionally(failure);
@@ -71,13 +67,6 @@ public final class Limiter {
                 items.stream().map(item -> run(() -> each.apply(item))).toList());
     }
 
-    private static <T> CompletableFuture<T> begin(Supplier<CompletableFuture<T>> something) {
-        try {
-            return something.get();
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-    }
 
     private void ended() {
         synchronized (this) {

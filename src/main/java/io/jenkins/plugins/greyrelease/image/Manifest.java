@@ -5,7 +5,6 @@ import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,11 +33,7 @@ public final class Manifest {
             parts.addAll(descriptors(tree.path("layers")));
         }
         this.blobs = List.copyOf(parts);
-        Map<String, String> notes = new LinkedHashMap<>();
-        tree.path("annotations")
-                .properties()
-                .forEach(each -> notes.put(each.getKey(), each.getValue().asText()));
-        this.annotations = Collections.unmodifiableMap(notes);
+        this.annotations = Collections.unmodifiableMap(Json.textFields(tree.path("annotations")));
         this.subject = Optional.of(tree.at("/subject/digest").asText(""))
                 .filter(Digest::is)
                 .map(Digest::of);
@@ -115,20 +110,15 @@ public final class Manifest {
     }
 
     private static List<Descriptor> descriptors(JsonNode list) {
-        List<Descriptor> all = new ArrayList<>();
-        list.forEach(each -> all.add(descriptor(each)));
-        return List.copyOf(all);
+        return Json.elements(list).map(Manifest::descriptor).toList();
     }
 
     private static Descriptor descriptor(JsonNode node) {
-        List<String> urls = new ArrayList<>();
-        node.path("urls").forEach(each -> urls.add(each.asText()));
         return new Descriptor(
                 node.path("mediaType").asText(""),
                 Digest.of(node.path("digest").asText("")),
                 node.path("size").asLong(-1),
-                platform(node.path("platform")),
-                urls);
+                platform(node.path("platform")), Json.elements(node.path("urls")).map(JsonNode::asText).toList());
     }
 
     private static Optional<Platform> platform(JsonNode node) {

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.jira;
 
+import io.jenkins.plugins.greyrelease.runtime.Json;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
 /** What people write into fields, as Jira's API takes it. What is no text is handed on as it is. */
 final class FieldValues {
@@ -68,8 +69,7 @@ final class FieldValues {
         if (!(given instanceof CharSequence) || field.path("allowedValues").isEmpty()) {
             return text(given, field.path("schema"), cloud);
         }
-        Map<String, String> chosen = StreamSupport.stream(
-                        field.path("allowedValues").spliterator(), false)
+        Map<String, String> chosen = Json.elements(field.path("allowedValues"))
                 .filter(each -> name(each).equalsIgnoreCase(given.toString())
                         || each.path("id").asText().equals(given.toString()))
                 .findFirst()
@@ -80,7 +80,7 @@ final class FieldValues {
     }
 
     private static String allowed(JsonNode field) {
-        return StreamSupport.stream(field.path("allowedValues").spliterator(), false)
+        return Json.elements(field.path("allowedValues"))
                 .map(each -> "'" + name(each) + "'")
                 .collect(Collectors.joining(" or "));
     }

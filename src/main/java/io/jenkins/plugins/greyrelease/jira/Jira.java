@@ -1,5 +1,8 @@
 package io.jenkins.plugins.greyrelease.jira;
 
+import io.jenkins.plugins.greyrelease.runtime.Json;
+import java.util.Objects;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.http.HttpCaller;
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
@@ -22,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
 /** A Jira. Thread-safe; no call blocks, and each fails with {@link JiraException} or {@link HttpFailure}. */
 public final class Jira {
@@ -174,14 +176,14 @@ public final class Jira {
     }
 
     private static JsonNode chosen(Ticket ticket, String wanted, JsonNode allowed) {
-        return StreamSupport.stream(allowed.spliterator(), false)
+        return Json.elements(allowed)
                 .filter(each -> wanted.equals(each.path("id").asText())
                         || wanted.equalsIgnoreCase(each.path("name").asText())
                         || wanted.equalsIgnoreCase(each.path("to").path("name").asText()))
                 .findFirst()
                 .orElseThrow(() -> new JiraException("the transition '" + wanted + "' of " + ticket.key()
                         + " is not allowed from status '" + ticket.status() + "': the account may "
-                        + StreamSupport.stream(allowed.spliterator(), false)
+                        + Json.elements(allowed)
                                 .map(each -> "'" + each.path("name").asText() + "' ("
                                         + each.path("id").asText() + ")")
                                 .collect(Collectors.joining(", "))));
@@ -222,12 +224,7 @@ public final class Jira {
      * @return since when, by Jira's clock, the comment says so
      */
     public CompletableFuture<Instant> tell(boolean cloud, String key, String run, String page, String text) {
-        return tell(
-                cloud,
-                key,
-                run,
-                page,
-                List.of(new TicketLink.Said(calls.scheduler().now().toString(), text)));
+        TicketLink.Said line = new TicketLink.Said(calls.scheduler().now().toString(), text); return tell(cloud, key, run, page, List.of(line));
     }
 
     /** As above, several lines at once, each with its time; a line that is there with this time is not told again. */
@@ -245,10 +242,7 @@ public final class Jira {
                 .map(StatusCategory::getKey)
                 .filter("done"::equals)
                 .isPresent();
-        return new Ticket(issue.getKey(), name(status), closed, pages + "/browse/" + issue.getKey());
+        return new Ticket(issue.getKey(), Objects.toString(status.getName(), ""), closed, pages + "/browse/" + issue.getKey());
     }
 
-    private static String name(Status status) {
-        return status == null || status.getName() == null ? "" : status.getName();
-    }
 }

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.jira;
 
+import java.util.Objects;
+
 import io.jenkins.plugins.greyrelease.jira.api.model.User;
 import java.util.Optional;
 
@@ -14,14 +16,11 @@ import java.util.Optional;
 public record JiraUser(String id, String name, String email, String shown) {
     static JiraUser of(User user) {
         User known = user == null ? new User() : user;
-        String name = text(known.getName());
+        String name = Objects.toString(known.getName(), "");
         String id = Optional.ofNullable(known.getAccountId())
                 .or(() -> Optional.ofNullable(known.getKey()))
                 .orElse(name);
-        return new JiraUser(id, name, text(known.getEmailAddress()), text(known.getDisplayName()));
+        return new JiraUser(id, name, Objects.toString(known.getEmailAddress(), ""), Objects.toString(known.getDisplayName(), ""));
     }
 
-    private static String text(String given) {
-        return given == null ? "" : given;
-    }
 }

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.jira;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -21,11 +23,7 @@ public final class KeyedMutex {
         CompletableFuture<?> free = before == null ? CompletableFuture.completedFuture(null) : before;
         free.handle((value, failure) -> null).thenCompose(over -> task.get()).whenComplete((value, failure) -> {
             last.remove(what, end);
-            if (failure == null) {
-                end.complete(value);
-            } else {
-                end.completeExceptionally(Causes.of(failure));
-            }
+            Futures.complete(end, value, Causes.of(failure));
         });
         return end;
     }

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.metric;
 
+import io.jenkins.plugins.greyrelease.runtime.Json;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
@@ -106,20 +108,12 @@ public final class Prometheus {
     private JsonNode data(String doing, HttpAnswer answer, String... types) {
         JsonNode response = answer.json();
         if (response.path("isPartial").asBoolean()) {
-            throw new HttpFailure(
-                    server.caller().system(),
-                    doing,
-                    Reason.UNEXPECTED,
-                    0,
-                    "the response is partial",
+            throw unexpected(doing, "the response is partial",
                     "check the server's storage nodes");
         }
         JsonNode data = response.path("data");
-        if (!List.of(types).contains(data.path("resultType").asText())) {
-            throw unexpected(
-                    doing,
-                    "the answer is no " + String.join(" or ", types) + " but '"
-                            + data.path("resultType").asText() + "'");
+        String type = data.path("resultType").asText(); if (!List.of(types).contains(type)) {
+            throw unexpected(doing, "the answer is no " + String.join(" or ", types) + " but '" + type + "'", "check address and query");
         }
         return data;
     }
@@ -150,11 +144,7 @@ public final class Prometheus {
     }
 
     private static Map<String, String> labels(JsonNode series) {
-        Map<String, String> labels = new TreeMap<>();
-        series.path("metric")
-                .properties()
-                .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
-        return labels;
+        return new TreeMap<>(Json.textFields(series.path("metric")));
     }
 
     /** Prometheus writes infinity otherwise than Java. */
@@ -162,7 +152,7 @@ public final class Prometheus {
         return Double.parseDouble(text.replace("Inf", "Infinity"));
     }
 
-    private HttpFailure unexpected(String doing, String what) {
-        return new HttpFailure(server.caller().system(), doing, Reason.UNEXPECTED, 0, what, "check address and query");
+    private HttpFailure unexpected(String doing, String what, String advice) {
+        return new HttpFailure(server.caller().system(), doing, Reason.UNEXPECTED, 0, what, advice);
     }
 }

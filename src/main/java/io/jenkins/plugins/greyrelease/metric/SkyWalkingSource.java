@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.StreamSupport;
 
 /**
  * Calls and errors by minute in Apache SkyWalking, version 9.5 or newer. Its instances are pods: in a service mesh they
@@ -107,7 +106,7 @@ public final class SkyWalkingSource implements MetricSource {
 
     private static CompletableFuture<List<Instance>> instances(
             MetricServer server, VersionPodNames pods, JsonNode services, String duration) {
-        List<JsonNode> own = StreamSupport.stream(services.spliterator(), false)
+        List<JsonNode> own = Json.elements(services)
                 .filter(service -> isOf(pods, service.path("shortName").asText()))
                 .toList();
         if (own.isEmpty()) {

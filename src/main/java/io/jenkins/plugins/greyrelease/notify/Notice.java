@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.notify;
 
+import java.util.stream.Stream;
+
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -131,12 +133,7 @@ public record Notice(
 
         /** The kind of this word, if there is one. */
         public static Optional<Kind> of(String word) {
-            for (Kind kind : values()) {
-                if (kind.word().equals(word)) {
-                    return Optional.of(kind);
-                }
-            }
-            return Optional.empty();
+            return Stream.of(values()).filter(kind -> kind.word().equals(word)).findFirst();
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.notify;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.temporal.ChronoUnit;
@@ -17,14 +16,7 @@ public final class NoticeJson {
 
     /** The body, in UTF-8; the same bytes for the same notice. */
     public static byte[] body(Notice notice) {
-        try {
-            return Json.writeValueAsBytes(tree(notice));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("writing notice " + notice.id() + " as JSON", e);
-        }
-    }
-
-    private static ObjectNode tree(Notice notice) {
+        
         ObjectNode tree = Json.createObjectNode();
         tree.put("version", VERSION);
         tree.put("id", notice.id());
@@ -53,7 +45,7 @@ public final class NoticeJson {
         notice.run().ballot().ifPresent(ballot -> tree.putObject("approval")
                 .put("id", ballot.approval())
                 .put("code", ballot.code()));
-        return tree;
+        return Json.bytes(tree);
     }
 
     private static void said(ObjectNode node, String key, String text) {

@@ -1,10 +1,16 @@
 package io.jenkins.plugins.greyrelease.runtime;
 
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Many futures as one. */
+/** Combines and chains futures. */
 public final class Futures {
     private Futures() {}
 
@@ -20,12 +26,63 @@ public final class Futures {
      * wrap.
      */
     public static <T> void pass(CompletableFuture<T> from, CompletableFuture<T> to) {
-        from.whenComplete((result, failure) -> {
+        onSuccess(from, to, to::complete);
+    }
+
+    /** Continues with the value of a future. If that fails, {@code result} fails with the same exception. */
+    public static <T> void onSuccess(CompletableFuture<T> from, CompletableFuture<?> result, Consumer<T> next) {
+        from.whenComplete((value, failure) -> {
             if (failure == null) {
-                to.complete(result);
+                next.accept(value);
             } else {
-                to.completeExceptionally(failure);
+                result.completeExceptionally(failure);
             }
         });
+    }
+
+    /** Completes a future with the failure, or with the value if the failure is null. */
+    public static <T> void complete(CompletableFuture<T> future, T value, Throwable failure) {
+        if (failure == null) {
+            future.complete(value);
+        } else {
+            future.completeExceptionally(failure);
+        }
+    }
+
+    /** Makes a call, and returns a failed future if it throws. */
+    public static <T> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> call) {
+        try {
+            return call.get();
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Replaces a failure with a value if its cause is harmless. */
+    public static <T> CompletableFuture<T> recover(CompletableFuture<T> call, Predicate<Throwable> harmless, T value) {
+        return call.exceptionally(failure -> {
+            if (harmless.test(Causes.of(failure))) {
+                return value;
+            }
+            throw new CompletionException(Causes.of(failure));
+        });
+    }
+
+    /** Runs the step for one item after another, and stops at the first failure. */
+    public static <T> CompletableFuture<Void> inOrder(Iterable<T> items, Function<T, CompletableFuture<Void>> step) {
+        CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+        for (T item : items) {
+            all = all.thenCompose(done -> step.apply(item));
+        }
+        return all;
+    }
+
+    /** Tests one item after another, and stops at the first that passes. */
+    public static <T> CompletableFuture<Boolean> any(Iterable<T> items, Function<T, CompletableFuture<Boolean>> test) {
+        CompletableFuture<Boolean> found = CompletableFuture.completedFuture(false);
+        for (T item : items) {
+            found = found.thenCompose(before -> before ? CompletableFuture.completedFuture(true) : test.apply(item));
+        }
+        return found;
     }
 }

@@ -15,12 +15,11 @@ public final class Hashes {
 
     /** SHA-256 (FIPS 180-4) of a text in UTF-8, as 64 hexadecimal digits in lower case. */
     public static String sha256(String text) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime has no SHA-256", e);
-        }
+        return HexFormat.of().formatHex(digest("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    public static MessageDigest digest(String algorithm) {
+        try { return MessageDigest.getInstance(algorithm); } catch (GeneralSecurityException e) { throw new IllegalStateException("this Java runtime has no " + algorithm, e); }
     }
 
     /** HMAC-SHA256 (RFC 2104) of these bytes, one after the other, with a secret in UTF-8; 32 bytes. */

@@ -1,5 +1,10 @@
 package io.jenkins.plugins.greyrelease.runtime;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -70,5 +75,26 @@ public final class Json {
 
     public static ObjectWriter writer() {
         return MAPPER.writer();
+    }
+
+    /** Serializes a tree or plain values, for which writing cannot fail. */
+    public static byte[] bytes(Object value) {
+        try {
+            return MAPPER.writeValueAsBytes(value);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a " + value.getClass() + " cannot be written as JSON", e);
+        }
+    }
+
+    /** The elements of an array or the values of an object; empty for any other node. */
+    public static Stream<JsonNode> elements(JsonNode node) {
+        return StreamSupport.stream(node.spliterator(), false);
+    }
+
+    /** The fields of an object with their values as text, in the order of the object. */
+    public static Map<String, String> textFields(JsonNode object) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        object.properties().forEach(each -> fields.put(each.getKey(), each.getValue().asText()));
+        return fields;
     }
 }

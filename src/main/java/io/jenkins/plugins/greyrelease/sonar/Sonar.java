@@ -1,11 +1,12 @@
 package io.jenkins.plugins.greyrelease.sonar;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.http.HttpCaller;
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.http.HttpFailure.Reason;
 import io.jenkins.plugins.greyrelease.http.RetryingClient;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
-import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.net.URI;
@@ -19,7 +20,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -111,12 +111,7 @@ public final class Sonar {
 
     /** When a task's report was sent; empty: the server does not know the task, since it forgets old ones. */
     public CompletableFuture<Optional<Instant>> sentAt(String task) {
-        return task(task).thenApply(Sonar::sent).exceptionally(failure -> {
-            if (Causes.of(failure) instanceof HttpFailure http && http.status() == 404) {
-                return Optional.empty();
-            }
-            throw new CompletionException(Causes.of(failure));
-        });
+        return Futures.recover(task(task).thenApply(Sonar::sent), cause -> cause instanceof HttpFailure http && http.status() == 404, Optional.empty());
     }
 
     private static Optional<Instant> sent(Ce.Task task) {

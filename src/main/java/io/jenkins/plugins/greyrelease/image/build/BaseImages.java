@@ -1,12 +1,13 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.Limiter;
 import io.jenkins.plugins.greyrelease.image.Manifest;
 import io.jenkins.plugins.greyrelease.image.Registry;
-import io.jenkins.plugins.greyrelease.runtime.Causes;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashSet;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -112,19 +112,9 @@ public final class BaseImages {
 
     /** Empty: the tag is gone meanwhile. */
     private static CompletableFuture<Optional<Version>> version(Registry registry, String repository, String tag) {
-        return registry.manifest(repository, tag).handle((manifest, failure) -> {
-            if (failure == null) {
-                boolean released = tag.equals(RELEASED);
-                return Optional.of(new Version(
-                        manifest.digest(), released ? List.of() : List.of(tag), released, created(manifest)));
-            }
-            if (HttpFailure.in(failure)
-                    .filter(each -> each.reason() == HttpFailure.Reason.NOT_FOUND)
-                    .isPresent()) {
-                return Optional.empty();
-            }
-            throw new CompletionException(Causes.of(failure));
-        });
+        boolean released = tag.equals(RELEASED);
+CompletableFuture<Optional<Version>> found = registry.manifest(repository, tag).thenApply(manifest -> Optional.of(new Version(manifest.digest(), released ? List.of() : List.of(tag), released, created(manifest))));
+return Futures.recover(found, cause -> HttpFailure.is(cause, HttpFailure.Reason.NOT_FOUND), Optional.empty());
     }
 
     private static Instant created(Manifest manifest) {

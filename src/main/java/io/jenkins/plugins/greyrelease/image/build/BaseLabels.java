@@ -1,13 +1,11 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.Manifest;
 import io.jenkins.plugins.greyrelease.image.Registry;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -87,14 +85,8 @@ public record BaseLabels(Digest image, Optional<Digest> base, Optional<String> n
     }
 
     private static Map<String, String> labels(byte[] config) {
-        Map<String, String> labels = new HashMap<>();
-        try {
-            JsonNode all = Json.readTree(config).at("/config/Labels");
-            all.properties()
-                    .forEach(each -> labels.put(each.getKey(), each.getValue().asText()));
-        } catch (IOException e) {
+        try { return Json.textFields(Json.readTree(config).at("/config/Labels")); } catch (IOException e) {
             throw new BuildFailure("the configuration of the image is no JSON: " + e.getMessage());
         }
-        return labels;
     }
 }

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.image.FileTrees;
 import io.jenkins.plugins.greyrelease.image.Platform;
 import io.jenkins.plugins.greyrelease.image.layer.BaseFiles;
@@ -21,12 +23,7 @@ record BaseTrees(BaseImage base, Map<Platform, FileTree> trees) {
     /** Reads them; fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure}. */
     static CompletableFuture<BaseTrees> read(BuildContext bench, BaseImage base) {
         Map<Platform, FileTree> trees = new LinkedHashMap<>();
-        CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
-        for (Map.Entry<Platform, BaseImage.Part> part : base.parts().entrySet()) {
-            all = all.thenCompose(done -> tree(bench.trees(), base, part.getValue()))
-                    .thenAccept(tree -> trees.put(part.getKey(), tree));
-        }
-        return all.thenApply(done -> new BaseTrees(base, trees));
+        return Futures.inOrder(base.parts().keySet(), platform -> tree(bench.trees(), base, base.parts().get(platform)).thenAccept(tree -> trees.put(platform, tree))).thenApply(done -> new BaseTrees(base, trees));
     }
 
     private static CompletableFuture<FileTree> tree(FileTrees trees, BaseImage base, BaseImage.Part part) {

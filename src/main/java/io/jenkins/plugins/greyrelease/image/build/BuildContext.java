@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.image.FileTrees;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
@@ -39,14 +41,6 @@ public record BuildContext(
     /** Makes layers, does something with them, and deletes them whatever comes of it. */
     public <T> CompletableFuture<T> withLayers(LayerOrder order, Function<Layers, CompletableFuture<T>> work) {
         halt.check();
-        return layers.apply(order).thenCompose(made -> {
-            CompletableFuture<T> done;
-            try {
-                done = work.apply(made);
-            } catch (RuntimeException e) {
-                done = CompletableFuture.failedFuture(e);
-            }
-            return done.whenComplete((result, failure) -> made.close());
-        });
+        return layers.apply(order).thenCompose(made -> Futures.attempt(() -> work.apply(made)).whenComplete((result, failure) -> made.close()));
     }
 }

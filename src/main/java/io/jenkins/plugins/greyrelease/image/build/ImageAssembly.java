@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -69,7 +68,7 @@ final class ImageAssembly {
                     .put("created_by", "grey-release")
                     .put("comment", layer.name());
         }
-        return bytes(config);
+        return Json.bytes(config);
     }
 
     /** What the base says of itself goes before what is assumed. */
@@ -101,10 +100,10 @@ final class ImageAssembly {
                 .putObject(port.contains("/") ? port : port + "/tcp"));
         if (!settings.entrypoint().isEmpty()) {
             config.remove("Cmd");
-            config.set("Entrypoint", texts(settings.entrypoint()));
+            config.set("Entrypoint", Json.valueToTree(settings.entrypoint()));
         }
         if (!settings.command().isEmpty()) {
-            config.set("Cmd", texts(settings.command()));
+            config.set("Cmd", Json.valueToTree(settings.command()));
         }
         if (!config.path("Labels").isObject()) {
             config.putObject("Labels");
@@ -128,11 +127,6 @@ final class ImageAssembly {
         return list;
     }
 
-    private static ArrayNode texts(List<String> texts) {
-        ArrayNode list = Json.createArrayNode();
-        texts.forEach(list::add);
-        return list;
-    }
 
     /**
      * The manifest of an image for one platform.
@@ -157,7 +151,7 @@ final class ImageAssembly {
         }
         ObjectNode annotations = manifest.putObject("annotations");
         addition.labels().forEach(annotations::put);
-        return bytes(manifest);
+        return Json.bytes(manifest);
     }
 
     /** The index over the manifests of several platforms, in their order. */
@@ -173,7 +167,7 @@ final class ImageAssembly {
         });
         ObjectNode annotations = index.putObject("annotations");
         labels.forEach(annotations::put);
-        return bytes(index);
+        return Json.bytes(index);
     }
 
     /** What a manifest says of a layer. */
@@ -187,11 +181,4 @@ final class ImageAssembly {
                 .put("size", descriptor.size());
     }
 
-    private static byte[] bytes(JsonNode document) {
-        try {
-            return Json.writeValueAsBytes(document);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a document of an image cannot be written", e);
-        }
-    }
 }

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.image.BlobSource;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
@@ -106,12 +108,7 @@ final class ImageBuild {
             Set<String> places = new LinkedHashSet<>(registry.holders(layer.digest()));
             twin.ifPresent(places::add);
             places.remove(target.repository());
-            CompletableFuture<Boolean> mounted = CompletableFuture.completedFuture(false);
-            for (String place : places) {
-                mounted = mounted.thenCompose(
-                        done -> done ? CompletableFuture.completedFuture(true) : mount(layer, place));
-            }
-            return mounted;
+            return Futures.any(places, place -> mount(layer, place));
         });
     }
 

@@ -1,11 +1,13 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
+import io.jenkins.plugins.greyrelease.image.StreamSource;
+import java.io.ByteArrayInputStream;
+
 import io.jenkins.plugins.greyrelease.image.BlobReader;
 import io.jenkins.plugins.greyrelease.image.BlobSource;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.Registry;
-import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
 /** Blobs that are small enough for memory: configurations of images, contexts of builds. */
@@ -17,10 +19,7 @@ public final class JsonBytes {
 
     /** A source over bytes in memory. */
     static BlobSource source(byte[] bytes) {
-        return from -> {
-            ByteBuffer rest = ByteBuffer.wrap(bytes, Math.toIntExact(from), bytes.length - Math.toIntExact(from));
-            return CompletableFuture.completedFuture(new Reader(rest.slice()));
-        };
+        return new StreamSource(() -> new ByteArrayInputStream(bytes), Runnable::run);
     }
 
     /**
@@ -56,17 +55,4 @@ public final class JsonBytes {
         });
     }
 
-    private record Reader(ByteBuffer rest) implements BlobReader {
-        @Override
-        public CompletableFuture<ByteBuffer> next(int most) {
-            byte[] piece = new byte[Math.min(most, rest.remaining())];
-            rest.get(piece);
-            return CompletableFuture.completedFuture(ByteBuffer.wrap(piece));
-        }
-
-        @Override
-        public void close() {
-            // nothing is open
-        }
-    }
 }

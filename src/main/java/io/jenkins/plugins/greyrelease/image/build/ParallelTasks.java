@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -45,13 +47,7 @@ final class ParallelTasks<T> {
             endIfIdle();
             return;
         }
-        CompletableFuture<?> begun;
-        try {
-            begun = work.apply(thing);
-        } catch (RuntimeException e) {
-            begun = CompletableFuture.failedFuture(e);
-        }
-        begun.whenComplete((result, broken) -> {
+        Futures.attempt(() -> work.apply(thing)).whenComplete((result, broken) -> {
             synchronized (this) {
                 running--;
                 if (broken != null && failure == null) {
@@ -70,10 +66,6 @@ final class ParallelTasks<T> {
             }
             end = failure;
         }
-        if (end == null) {
-            done.complete(null);
-        } else {
-            done.completeExceptionally(end);
-        }
+        Futures.complete(done, null, end);
     }
 }

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.Manifest;
 import io.jenkins.plugins.greyrelease.image.Registry;
@@ -48,11 +50,7 @@ public final class VersionTags {
      *     io.jenkins.plugins.greyrelease.http.HttpFailure}
      */
     public CompletableFuture<Void> set(List<Tag> tags, Manifest whole) {
-        CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
-        for (Tag tag : tags) {
-            all = all.thenCompose(done -> set(tag, whole));
-        }
-        return all;
+        return Futures.inOrder(tags, tag -> set(tag, whole));
     }
 
     private CompletableFuture<Void> set(Tag tag, Manifest whole) {

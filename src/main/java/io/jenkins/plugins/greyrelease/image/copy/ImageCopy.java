@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.copy;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.image.BlobSource;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Limiter;
@@ -45,9 +47,7 @@ public final class ImageCopy {
      * @return fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure}
      */
     public CompletableFuture<CopyResult> copy(CopyTask task, Consumer<CopyProgress> listener) {
-        CompletableFuture<CopyResult> image = ImageTree.read(
-                        from, task.repository(), task.digest().toString())
-                .thenCompose(tree -> new OneCopy(task, tree, task.tags(), listener).run());
+        CompletableFuture<CopyResult> image = reference(task, task.digest().toString(), task.tags(), listener);
         return task.signatures()
                 ? image.thenCompose(copied -> referrers(task, listener).thenApply(copied::plus))
                 : image;
@@ -136,13 +136,7 @@ public final class ImageCopy {
 
         /** Whether it was mounted; otherwise it was sent. */
         private CompletableFuture<Boolean> bring(Descriptor blob) {
-            CompletableFuture<Boolean> mounted = CompletableFuture.completedFuture(false);
-            for (String mount : mounts) {
-                mounted = mounted.thenCompose(done ->
-                        done ? CompletableFuture.completedFuture(true) : to.mount(repository, blob.digest(), mount));
-            }
-            return mounted.thenCompose(done -> {
-                if (done) {
+            return Futures.any(mounts, mount -> to.mount(repository, blob.digest(), mount)).thenCompose(done -> { if (done) {
                     total.addAndGet(-blob.size());
                     return CompletableFuture.completedFuture(true);
                 }

@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -69,8 +68,7 @@ record ImageTree(List<Manifest> manifests) {
     private static CompletableFuture<ImageTree> child(
             Registry registry, String repository, Manifest root, Descriptor child) {
         return read(registry, repository, child.digest().toString()).exceptionally(failure -> {
-            Optional<HttpFailure> missing = HttpFailure.in(failure).filter(each -> each.reason() == Reason.NOT_FOUND);
-            throw new CompletionException(missing.isEmpty() ? failure : missing(registry, repository, root, child));
+            throw new CompletionException(HttpFailure.is(failure, Reason.NOT_FOUND) ? missing(registry, repository, root, child) : failure);
         });
     }
 

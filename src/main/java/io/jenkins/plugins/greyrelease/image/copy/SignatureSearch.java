@@ -1,13 +1,13 @@
 package io.jenkins.plugins.greyrelease.image.copy;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
-import io.jenkins.plugins.greyrelease.image.Manifest;
 import io.jenkins.plugins.greyrelease.image.Referrer;
 import io.jenkins.plugins.greyrelease.image.Registry;
 import io.jenkins.plugins.greyrelease.image.SignedImage;
 import io.jenkins.plugins.greyrelease.image.VerifiedBody;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -32,31 +32,15 @@ public final class SignatureSearch {
     /** @return fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure} if the registry does not answer */
     public static CompletableFuture<Boolean> of(Registry registry, String repository, Digest image) {
         SignatureSearch search = new SignatureSearch(registry, repository, image);
-        return registry.referrers(repository, image).thenCompose(found -> search.any(found, 0));
+        return registry.referrers(repository, image).thenCompose(found -> Futures.any(found, search::signs));
     }
 
-    private CompletableFuture<Boolean> any(List<Referrer> candidates, int next) {
-        if (next == candidates.size()) {
-            return CompletableFuture.completedFuture(false);
-        }
-        String digest = candidates.get(next).descriptor().digest().toString();
-        return registry.manifest(repository, digest)
-                .thenCompose(manifest -> signs(manifest, 0))
-                .thenCompose(signs -> signs ? CompletableFuture.completedFuture(true) : any(candidates, next + 1));
-    }
+    private CompletableFuture<Boolean> signs(Referrer candidate) { return registry.manifest(repository, candidate.descriptor().digest().toString()).thenCompose(manifest -> Futures.any(manifest.blobs(), this::signs)); }
 
-    private CompletableFuture<Boolean> signs(Manifest manifest, int next) {
-        if (next == manifest.blobs().size()) {
-            return CompletableFuture.completedFuture(false);
-        }
-        Descriptor layer = manifest.blobs().get(next);
-        if (!SignedImage.known(layer.mediaType()) || layer.size() > LONGEST) {
-            return signs(manifest, next + 1);
-        }
+    private CompletableFuture<Boolean> signs(Descriptor layer) {
+        if (!SignedImage.known(layer.mediaType()) || layer.size() > LONGEST) { return CompletableFuture.completedFuture(false); }
         return read(layer)
-                .thenCompose(bytes -> SignedImage.is(image, layer.mediaType(), bytes)
-                        ? CompletableFuture.completedFuture(true)
-                        : signs(manifest, next + 1));
+                .thenApply(bytes -> SignedImage.is(image, layer.mediaType(), bytes));
     }
 
     private CompletableFuture<byte[]> read(Descriptor layer) {

@@ -1,5 +1,8 @@
 package io.jenkins.plugins.greyrelease.image.dockerfile;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+import java.util.Map;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
@@ -99,10 +102,9 @@ public final class DockerBuild {
     /** A tag that is moved while the Job waits for its node changes nothing. */
     private CompletableFuture<SortedMap<String, ImageRef>> pins() {
         SortedMap<String, ImageRef> pins = new TreeMap<>();
-        CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
-        for (ImageRef image : request.dockerfile().images().values()) {
-            all = all.thenCompose(done -> {
-                ImageLocation place = bench.of(image);
+        return Futures.inOrder(request.dockerfile().images().values(), image -> pin(image, pins)).thenApply(done -> pins); }
+
+private CompletableFuture<Void> pin(ImageRef image, Map<String, ImageRef> pins) { ImageLocation place = bench.of(image);
                 ImageRef there = place.image();
                 return place.registry()
                         .resolve(there.repository(), there.reference())
@@ -122,9 +124,6 @@ public final class DockerBuild {
                                                 Optional.of(digest)));
                             }
                         });
-            });
-        }
-        return all.thenApply(done -> pins);
     }
 
     /** As BuildKit looks an image up that a Dockerfile names: {@code docker.io/library/php:latest} is {@code php}. */

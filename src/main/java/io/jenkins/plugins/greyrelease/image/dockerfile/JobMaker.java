@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.dockerfile;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
@@ -11,12 +12,10 @@ import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.Patch;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
-import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Retry;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -60,10 +59,7 @@ final class JobMaker {
 
     /** The Job, if it is there. */
     CompletableFuture<Optional<Job>> find() {
-        return patience.call(() -> cluster.get(Kind.JOB, namespace, name).handle((job, failure) -> {
-            otherwise(failure, Reason.NOT_FOUND);
-            return Optional.ofNullable(job);
-        }));
+        return patience.call(() -> ignoring(Reason.NOT_FOUND, cluster.get(Kind.JOB, namespace, name)).thenApply(Optional::ofNullable));
     }
 
     /**
@@ -105,15 +101,10 @@ final class JobMaker {
 
     /** Lets it start once it has all that it needs. */
     CompletableFuture<Void> furnish(Job job) {
-        CompletableFuture<Void> ready = CompletableFuture.completedFuture(null);
         if (!Boolean.TRUE.equals(job.getSpec().getSuspend())) {
-            return ready;
-        }
+            return CompletableFuture.completedFuture(null); }
         JobObjects objects = new JobObjects(order);
-        for (ConfigMap piece : objects.context(job)) {
-            ready = ready.thenCompose(done -> made(Kind.CONFIG_MAP, piece));
-        }
-        return ready.thenCompose(done -> made(Kind.CONFIG_MAP, objects.settings(job)))
+        return Futures.inOrder(objects.context(job), piece -> made(Kind.CONFIG_MAP, piece)).thenCompose(done -> made(Kind.CONFIG_MAP, objects.settings(job)))
                 .thenCompose(done -> made(Kind.SECRET, objects.secret(job)))
                 .thenCompose(done -> patience.call(() -> cluster.patch(
                         Kind.JOB,
@@ -127,29 +118,15 @@ final class JobMaker {
     /** Deletes it, and so all that belongs to it; one that is not there is as good. */
     CompletableFuture<Void> delete() {
         // whoever gave up waiting wants this all the same
-        return retry(() -> true).call(() -> cluster.delete(Kind.JOB, namespace, name, DeleteOptions.BACKGROUND)
-                .handle((done, failure) -> {
-                    otherwise(failure, Reason.NOT_FOUND);
-                    return null;
-                }));
+        return retry(() -> true).call(() -> ignoring(Reason.NOT_FOUND, cluster.delete(Kind.JOB, namespace, name, DeleteOptions.BACKGROUND)));
     }
 
     private <T extends HasMetadata> CompletableFuture<Void> made(Kind<T> kind, T object) {
         return patience.call(
-                () -> cluster.create(kind, object, WriteOptions.FOR_REAL).handle((done, failure) -> {
-                    otherwise(failure, Reason.ALREADY_EXISTS);
-                    return null;
-                }));
+                () -> ignoring(Reason.ALREADY_EXISTS, cluster.create(kind, object, WriteOptions.FOR_REAL)).thenApply(done -> null));
     }
 
     /** Fails for any other reason. */
-    private static void otherwise(Throwable failure, Reason harmless) {
-        if (failure == null) {
-            return;
-        }
-        Throwable cause = Causes.of(failure);
-        if (!(cause instanceof KubeException kube && kube.reason() == harmless)) {
-            throw new CompletionException(cause);
-        }
+    private static <T> CompletableFuture<T> ignoring(Reason harmless, CompletableFuture<T> call) { return Futures.recover(call, cause -> cause instanceof KubeException kube && kube.reason() == harmless, null);
     }
 }

@@ -1,8 +1,10 @@
 package io.jenkins.plugins.greyrelease.image.dockerfile;
 
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.LocalObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -117,9 +119,7 @@ final class JobManifest {
                 .withFsGroup(USER)
                 .endSecurityContext()
                 .withImagePullSecrets(order.where().pullSecret().stream()
-                        .map(secret -> new LocalObjectReferenceBuilder()
-                                .withName(secret)
-                                .build())
+                        .map(LocalObjectReference::new)
                         .toList())
                 .withContainers(container())
                 .withVolumes(volumes())
@@ -135,22 +135,10 @@ final class JobManifest {
                 .withImage(order.where().image())
                 .withCommand("/bin/sh", "-eu", "-c", SCRIPT, CONTAINER)
                 .withArgs(arguments())
-                .addNewEnv()
-                .withName("BUILDKITD_FLAGS")
-                .withValue("--oci-worker-no-process-sandbox --config " + SETTINGS + "/" + JobObjects.BUILDER)
-                .endEnv()
-                .addNewEnv()
-                .withName("BUILDCTL_CONNECT_RETRIES_MAX")
-                .withValue("60")
-                .endEnv()
-                .addNewEnv()
-                .withName("DOCKER_CONFIG")
-                .withValue(LOGINS)
-                .endEnv()
-                .addNewEnv()
-                .withName("SOURCE_DATE_EPOCH")
-                .withValue(String.valueOf(order.created().getEpochSecond()))
-                .endEnv()
+                .addToEnv(variable("BUILDKITD_FLAGS", "--oci-worker-no-process-sandbox --config " + SETTINGS + "/" + JobObjects.BUILDER))
+                .addToEnv(variable("BUILDCTL_CONNECT_RETRIES_MAX", "60"))
+                .addToEnv(variable("DOCKER_CONFIG", LOGINS))
+                .addToEnv(variable("SOURCE_DATE_EPOCH", String.valueOf(order.created().getEpochSecond())))
                 .withNewResources()
                 .withRequests(resources)
                 .withLimits(resources)
@@ -211,12 +199,10 @@ final class JobManifest {
                 mount("buildkit", "/home/user/.local/share/buildkit", false));
     }
 
-    private static VolumeMount mount(String volume, String path, boolean readOnly) {
-        return new VolumeMountBuilder()
-                .withName(volume)
-                .withMountPath(path)
-                .withReadOnly(readOnly)
-                .build();
+    private static EnvVar variable(String name, String value) { return new EnvVar(name, value, null); }
+
+ private static VolumeMount mount(String volume, String path, boolean readOnly) {
+        return new VolumeMountBuilder().withName(volume).withMountPath(path).withReadOnly(readOnly).build();
     }
 
     private List<Volume> volumes() {
@@ -251,15 +237,7 @@ final class JobManifest {
                         .endItem()
                         .endSecret()
                         .build(),
-                new VolumeBuilder()
-                        .withName("work")
-                        .withNewEmptyDir()
-                        .endEmptyDir()
-                        .build(),
-                new VolumeBuilder()
-                        .withName("buildkit")
-                        .withNewEmptyDir()
-                        .endEmptyDir()
-                        .build());
-    }
+                emptyDir("work"), emptyDir("buildkit")); }
+
+ private static Volume emptyDir(String name) { return new VolumeBuilder().withName(name).withNewEmptyDir().endEmptyDir().build(); }
 }

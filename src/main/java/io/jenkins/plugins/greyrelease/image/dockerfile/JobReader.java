@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.dockerfile;
 
+import io.fabric8.kubernetes.api.model.ContainerState;
+
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -42,7 +44,7 @@ record JobReader(BuildsSpec where) {
         Optional<Pod> newest = pods.stream()
                 .max(Comparator.comparing(
                         pod -> String.valueOf(pod.getMetadata().getCreationTimestamp())));
-        Optional<ContainerStateTerminated> ended = newest.flatMap(JobReader::terminated);
+        Optional<ContainerStateTerminated> ended = newest.flatMap(JobReader::state).map(ContainerState::getTerminated);
         String pod = newest.map(each -> each.getMetadata().getName()).orElse("");
         if (condition(job, "Complete").isPresent()) {
             if (newest.isPresent() && ended.isEmpty()) {
@@ -55,15 +57,10 @@ record JobReader(BuildsSpec where) {
         }
         Optional<JobCondition> failed = condition(job, "Failed");
         if (failed.isPresent()) {
-            boolean began = newest.flatMap(JobReader::status)
-                    .filter(status ->
-                            status.getState() != null && status.getState().getWaiting() == null)
-                    .isPresent();
+            boolean began = newest.filter(JobReader::started).isPresent();
             return new Failed(began ? pod : "", failure(failed.get(), newest, ended, waits(newest, events)));
         }
-        boolean runs = newest.flatMap(JobReader::status)
-                .filter(status -> status.getState() != null && status.getState().getRunning() != null)
-                .isPresent();
+        boolean runs = newest.flatMap(JobReader::state).map(ContainerState::getRunning).isPresent();
         // one that has just ended is told by its Job
         return runs || ended.isPresent() ? new Runs(pod) : waits(newest, events);
     }
@@ -96,8 +93,7 @@ record JobReader(BuildsSpec where) {
     }
 
     private static boolean started(Pod pod) {
-        return status(pod)
-                .filter(each -> each.getState() != null && each.getState().getWaiting() == null)
+        return state(pod).filter(each -> each.getWaiting() == null)
                 .isPresent();
     }
 
@@ -105,9 +101,7 @@ record JobReader(BuildsSpec where) {
         if (pod.isEmpty()) {
             return noPod(events);
         }
-        Optional<ContainerStateWaiting> waiting = status(pod.get())
-                .flatMap(status -> Optional.ofNullable(status.getState()))
-                .flatMap(state -> Optional.ofNullable(state.getWaiting()));
+        Optional<ContainerStateWaiting> waiting = state(pod.get()).map(ContainerState::getWaiting);
         String reason = waiting.map(ContainerStateWaiting::getReason).orElse("");
         if (PULLS.contains(reason)) {
             return new Waits(
@@ -173,18 +167,13 @@ record JobReader(BuildsSpec where) {
                 .findFirst();
     }
 
-    private static Optional<ContainerStatus> status(Pod pod) {
+    private static Optional<ContainerState> state(Pod pod) {
         if (pod.getStatus() == null || pod.getStatus().getContainerStatuses() == null) {
             return Optional.empty();
         }
-        return pod.getStatus().getContainerStatuses().stream().findFirst();
+        return pod.getStatus().getContainerStatuses().stream().findFirst().map(ContainerStatus::getState);
     }
 
-    private static Optional<ContainerStateTerminated> terminated(Pod pod) {
-        return status(pod)
-                .flatMap(each -> Optional.ofNullable(each.getState()))
-                .flatMap(each -> Optional.ofNullable(each.getTerminated()));
-    }
 
     private static Optional<JobCondition> condition(Job job, String type) {
         if (job.getStatus() == null || job.getStatus().getConditions() == null) {

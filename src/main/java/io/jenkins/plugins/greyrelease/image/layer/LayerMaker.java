@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.layer;
 
+import io.jenkins.plugins.greyrelease.runtime.Hashes;
+
 import io.jenkins.plugins.greyrelease.image.checkout.Checkout;
 import io.jenkins.plugins.greyrelease.image.layer.LayerPlan.Item;
 import java.io.BufferedOutputStream;
@@ -9,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -69,8 +70,8 @@ public final class LayerMaker {
     }
 
     private static LayerFile write(String name, List<Item> items, Path file) throws IOException {
-        MessageDigest packed = sha256();
-        MessageDigest plain = sha256();
+        MessageDigest packed = Hashes.digest("SHA-256");
+        MessageDigest plain = Hashes.digest("SHA-256");
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file));
                 OutputStream zipped = new GZIPOutputStream(new DigestOutputStream(out, packed), 64 * 1024)) {
             LayerArchive.write(items, new DigestOutputStream(zipped, plain));
@@ -91,13 +92,6 @@ public final class LayerMaker {
         }
     }
 
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
 
     static String digest(MessageDigest digest) {
         return "sha256:" + HexFormat.of().formatHex(digest.digest());

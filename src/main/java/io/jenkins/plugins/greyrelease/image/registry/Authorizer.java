@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.registry;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
@@ -165,13 +167,7 @@ final class Authorizer {
             }
             tokens.put(scope, fetched);
         }
-        fetch(by, scope, challenge, current).whenComplete((token, failure) -> {
-            if (failure == null) {
-                fetched.complete(token);
-            } else {
-                fetched.completeExceptionally(failure);
-            }
-        });
+        Futures.pass(fetch(by, scope, challenge, current), fetched);
         return fetched;
     }
 

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.registry;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -164,13 +166,7 @@ final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
     }
 
     private void finish(CompletableFuture<ByteBuffer> done, ByteBuffer chunk, Throwable failed) {
-        executor.execute(() -> {
-            if (failed == null) {
-                done.complete(chunk);
-            } else {
-                done.completeExceptionally(failed);
-            }
-        });
+        executor.execute(() -> Futures.complete(done, chunk, failed));
     }
 
     private ByteBuffer take() {

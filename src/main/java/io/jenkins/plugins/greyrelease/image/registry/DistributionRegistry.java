@@ -1,5 +1,9 @@
 package io.jenkins.plugins.greyrelease.image.registry;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
+
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
 import io.jenkins.plugins.greyrelease.http.HttpCaller;
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
@@ -18,7 +22,6 @@ import io.jenkins.plugins.greyrelease.image.UploadListener;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -68,11 +71,7 @@ public final class DistributionRegistry implements Registry {
     /** As above, with chunks of another size in bytes, 1 or more. */
     public DistributionRegistry(
             String name, URI url, Supplier<ServiceLogin> login, RetryingClient client, int chunkSize) {
-        this(
-                name,
-                new RegistryRequests(url, new HttpCaller("registry " + name, client), login),
-                chunkSize,
-                unlimited());
+        this(name, new RegistryRequests(url, new HttpCaller("registry " + name, client), login), chunkSize, new Limiter(Integer.MAX_VALUE));
     }
 
     /** @param uploads lets only so many blobs be sent at once; registries may share it */
@@ -95,9 +94,6 @@ public final class DistributionRegistry implements Registry {
         return new DistributionRegistry(name, endpoint.telling(listener), chunkSize, uploads, holders);
     }
 
-    private static Limiter unlimited() {
-        return new Limiter(Integer.MAX_VALUE);
-    }
 
     @Override
     public String name() {
@@ -110,20 +106,12 @@ public final class DistributionRegistry implements Registry {
         return endpoint.send(TokenScope.none(), "sign in", request, status -> status == OK)
                 .<Void>thenApply(reply -> null)
                 .exceptionally(failure -> {
-                    throw HttpFailure.in(failure)
-                            .filter(each -> each.reason() == Reason.NOT_FOUND)
-                            .map(each -> new CompletionException(noRegistry(each)))
-                            .orElseGet(() -> new CompletionException(failure));
+                    throw new CompletionException(Causes.of(failure) instanceof HttpFailure http && http.reason() == Reason.NOT_FOUND ? noRegistry(http) : failure);
                 });
     }
 
     private HttpFailure noRegistry(HttpFailure answer) {
-        return new HttpFailure(
-                answer.system(),
-                "sign in",
-                answer.reason(),
-                answer.status(),
-                answer.answer(),
+        return answer.reworded("sign in",
                 "something else answers at " + endpoint.uri("") + ": check the address of the registry");
     }
 
@@ -236,10 +224,7 @@ public final class DistributionRegistry implements Registry {
                         ? CompletableFuture.completedFuture(true)
                         : forget(repository, reply).thenApply(done -> false))
                 .exceptionally(failure -> {
-                    if (HttpFailure.in(failure)
-                            .map(HttpFailure::reason)
-                            .filter(REFUSALS::contains)
-                            .isPresent()) {
+                    if (Causes.of(failure) instanceof HttpFailure http && REFUSALS.contains(http.reason())) {
                         return false;
                     }
                     throw new CompletionException(failure);
@@ -286,16 +271,9 @@ public final class DistributionRegistry implements Registry {
 
     @Override
     public CompletableFuture<List<String>> tags(String repository) {
-        IntPredicate fine = OK_OR_NOT_FOUND;
-        return new LinkedPages(endpoint, repository, "list the tags of " + repository, "application/json", fine)
+        String doing = "list the tags of " + repository; return new LinkedPages(endpoint, repository, doing, "application/json", OK_OR_NOT_FOUND)
                 .from(endpoint.uri(repository + "/tags/list?n=1000"))
-                .thenApply(pages -> {
-                    List<String> tags = new ArrayList<>();
-                    pages.stream()
-                            .filter(page -> page.status() == OK)
-                            .forEach(page -> page.json().path("tags").forEach(tag -> tags.add(tag.asText())));
-                    return List.copyOf(tags);
-                });
+                .thenApply(pages -> pages.stream().filter(page -> page.status() == OK).flatMap(page -> Json.elements(page.json().path("tags"))).map(JsonNode::asText).toList());
     }
 
     @Override

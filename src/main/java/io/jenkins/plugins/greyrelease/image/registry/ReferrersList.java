@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.registry;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.jenkins.plugins.greyrelease.runtime.Json;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
 import io.jenkins.plugins.greyrelease.image.Digest;
@@ -105,7 +106,7 @@ final class ReferrersList {
     }
 
     private static ObjectNode empty() {
-        ObjectNode list = JsonNodeFactory.instance.objectNode();
+        ObjectNode list = Json.createObjectNode();
         list.put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_INDEX).putArray("manifests");
         return list;
     }

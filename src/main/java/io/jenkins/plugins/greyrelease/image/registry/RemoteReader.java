@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.image.registry;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.image.BlobReader;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
@@ -81,11 +83,7 @@ final class RemoteReader implements BlobReader {
             chunk.completeExceptionally(why);
             return;
         }
-        scheduler.after(PAUSE, () -> blob.connect(position).whenComplete((fresh, failure) -> {
-            if (failure != null) {
-                chunk.completeExceptionally(failure);
-                return;
-            }
+        scheduler.after(PAUSE, () -> Futures.onSuccess(blob.connect(position), chunk, fresh -> {
             body = fresh;
             if (closed) {
                 close();

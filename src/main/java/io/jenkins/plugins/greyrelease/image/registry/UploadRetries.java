@@ -30,12 +30,7 @@ final class UploadRetries {
                 && !READ_ONLY.matcher(failure.answer()).find()) {
             return failure;
         }
-        return new HttpFailure(
-                failure.system(),
-                "upload to " + repository,
-                failure.reason(),
-                failure.status(),
-                failure.answer(),
+        return failure.reworded("upload to " + repository,
                 "it only reads: it is in read-only mode, or a cache in front of another registry; end that mode, or"
                         + " push to another registry");
     }

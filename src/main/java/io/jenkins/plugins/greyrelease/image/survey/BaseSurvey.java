@@ -1,5 +1,8 @@
 package io.jenkins.plugins.greyrelease.image.survey;
 
+import io.jenkins.plugins.greyrelease.image.Registry;
+import java.util.function.BiFunction;
+
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
@@ -23,7 +26,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /**
  * Finds out what the applications of a fleet stand on. Clusters tell what runs, registries what that was built on and
@@ -74,13 +76,7 @@ public final class BaseSurvey {
                 .map(BaseSurvey::exact)
                 .distinct()
                 .toList();
-        return asked(
-                        known,
-                        images,
-                        ref -> queries.ask(
-                                member(ref).orElseThrow(),
-                                () -> BaseLabels.read(
-                                        member(ref).orElseThrow().registry(), ref.repository(), ref.reference())))
+        return asked(known, images, (registry, ref) -> BaseLabels.read(registry, ref.repository(), ref.reference()))
                 .thenCompose(done -> bases())
                 .thenApply(done -> new BaseReport(
                         uses.stream()
@@ -107,26 +103,13 @@ public final class BaseSurvey {
         List<ImageRef> ours = bases.stream().filter(ref -> ref.tag().isEmpty()).toList();
         List<ImageRef> others =
                 bases.stream().filter(ref -> ref.tag().isPresent()).toList();
-        return asked(
-                        ours,
-                        versions,
-                        ref -> queries.ask(
-                                member(ref).orElseThrow(),
-                                () -> BaseImages.versions(
-                                        member(ref).orElseThrow().registry(), ref.repository())))
-                .thenCompose(done -> asked(
-                        others,
-                        tags,
-                        ref -> queries.ask(member(ref).orElseThrow(), () -> member(ref)
-                                .orElseThrow()
-                                .registry()
-                                .resolve(ref.repository(), ref.reference()))));
+        return asked(ours, versions, (registry, ref) -> BaseImages.versions(registry, ref.repository())).thenCompose(done -> asked(others, tags, (registry, ref) -> registry.resolve(ref.repository(), ref.reference())));
     }
 
-    private static <T> CompletableFuture<Void> asked(
-            List<ImageRef> refs, Map<ImageRef, Answer<T>> into, Function<ImageRef, CompletableFuture<T>> question) {
+    private <T> CompletableFuture<Void> asked(
+            List<ImageRef> refs, Map<ImageRef, Answer<T>> into, BiFunction<Registry, ImageRef, CompletableFuture<T>> question) {
         return Futures.all(refs.stream()
-                        .map(ref -> question.apply(ref).handle(BaseSurvey::<T>answer))
+                        .map(ref -> { Registries.Member member = member(ref).orElseThrow(); return queries.ask(member, () -> question.apply(member.registry(), ref)).handle(BaseSurvey::<T>answer); })
                         .toList())
                 .thenAccept(answers -> {
                     for (int i = 0; i < refs.size(); i++) {

@@ -131,11 +131,7 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
                 // roles from older versions of this program allow "update" but not "patch"
                 Futures.pass(
                         changes.send(kind, ApiCall.of(doing, "PUT", path, ObjectCodec.text(wanted)), options), result);
-            } else if (failure != null) {
-                result.completeExceptionally(failure);
-            } else {
-                result.complete(changed);
-            }
+            } else { Futures.complete(result, changed, failure); }
         });
         return result;
     }
@@ -168,13 +164,7 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
                 "application/merge-patch+json",
                 "{\"spec\":{\"replicas\":" + replicas + "}}");
         CompletableFuture<T> result = new CompletableFuture<>();
-        line.send(call, answer -> answer).whenComplete((scale, problem) -> {
-            if (problem != null) {
-                result.completeExceptionally(problem);
-            } else {
-                Futures.pass(get(kind, namespace, name), result);
-            }
-        });
+        Futures.onSuccess(line.send(call, answer -> answer), result, scale -> Futures.pass(get(kind, namespace, name), result));
         return result;
     }
 

@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.kube.client;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -64,14 +66,7 @@ final class ListPages<T extends HasMetadata> {
     }
 
     private void atOnce(CompletableFuture<Listing<T>> all) {
-        line.send(ApiCall.get(doing, path), answer -> ObjectCodec.listing(kind, answer))
-                .whenComplete((whole, problem) -> {
-                    if (problem == null) {
-                        all.complete(whole);
-                    } else {
-                        all.completeExceptionally(problem);
-                    }
-                });
+        Futures.pass(line.send(ApiCall.get(doing, path), answer -> ObjectCodec.listing(kind, answer)), all);
     }
 
     private String with(String query) {

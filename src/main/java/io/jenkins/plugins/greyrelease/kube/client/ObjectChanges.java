@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.kube.client;
 
+import io.jenkins.plugins.greyrelease.runtime.Futures;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -29,13 +31,7 @@ final class ObjectChanges {
             return line.send(call, answer -> ObjectCodec.read(kind, answer));
         }
         CompletableFuture<T> result = new CompletableFuture<>();
-        line.send(call, answer -> answer).whenComplete((object, failure) -> {
-            if (failure == null) {
-                giveUp(kind, call, object, TRIES, result);
-            } else {
-                result.completeExceptionally(failure);
-            }
-        });
+        Futures.onSuccess(line.send(call, answer -> answer), result, object -> giveUp(kind, call, object, TRIES, result));
         return result;
     }
 
@@ -69,13 +65,7 @@ final class ObjectChanges {
 
     private <T extends HasMetadata> void again(Kind<T> kind, ApiCall call, int tries, CompletableFuture<T> result) {
         String path = call.path().replaceFirst("\\?.*$", "");
-        line.send(ApiCall.get(call.doing(), path), answer -> answer).whenComplete((object, failure) -> {
-            if (failure == null) {
-                giveUp(kind, call, object, tries, result);
-            } else {
-                result.completeExceptionally(failure);
-            }
-        });
+        CompletableFuture<JsonNode> read = line.send(ApiCall.get(call.doing(), path), answer -> answer); Futures.onSuccess(read, result, object -> giveUp(kind, call, object, tries, result));
     }
 
     private <T extends HasMetadata> void read(

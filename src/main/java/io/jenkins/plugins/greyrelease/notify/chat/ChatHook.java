@@ -38,9 +38,8 @@ final class ChatHook {
             return new NoticeRequest(
                     URI.create(address),
                     Map.of("Content-Type", "application/json; charset=utf-8"),
-                    Json.writeValueAsBytes(body));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("writing to a chat as JSON", e);
+                    Json.bytes(body));
+        
         } catch (IllegalArgumentException e) {
             // its message would have the address
             throw new IllegalStateException("credentials: with them the address is none; store them again");
