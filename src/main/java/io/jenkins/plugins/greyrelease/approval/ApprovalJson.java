@@ -64,7 +64,6 @@ public final class ApprovalJson {
                 .put("zone", window.zone().getId()));
     }
 
-
     private static void cast(ObjectNode node, RecordedVote cast) {
         vote(node, cast.vote());
         cast.refused().ifPresent(why -> node.put("refused", why));
@@ -156,7 +155,8 @@ public final class ApprovalJson {
         return new ApprovalRules(
                 texts(node.path("approvers")),
                 node.path("quorum").asInt(),
-                node.path("separateDuties").asBoolean(), Json.textFields(node.path("delegates")),
+                node.path("separateDuties").asBoolean(),
+                Json.textFields(node.path("delegates")),
                 node.path("commentNeeded").asBoolean(),
                 window.isMissingNode()
                         ? Optional.empty()
@@ -202,9 +202,7 @@ public final class ApprovalJson {
     }
 
     private static List<String> texts(JsonNode node) {
-        return Json.elements(node)
-                .map(JsonNode::asText)
-                .toList();
+        return Json.elements(node).map(JsonNode::asText).toList();
     }
 
     private static Instant time(JsonNode node, String key) {

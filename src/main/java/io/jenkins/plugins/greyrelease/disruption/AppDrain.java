@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.release.snapshot.DrainReservation;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.workload.deployment.EvictablePods;
 import io.jenkins.plugins.greyrelease.release.workload.deployment.EvictablePodsReader;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
@@ -178,9 +179,9 @@ final class AppDrain {
         boolean everywhere =
                 DrainReservation.on(after.stable()).filter(claim::equals).isPresent()
                         && after.canary()
-                                .flatMap(each -> Optional.of(DrainReservation.on(each)
+                                .map(each -> DrainReservation.on(each)
                                         .filter(claim::equals)
-                                        .isPresent()))
+                                        .isPresent())
                                 .orElse(true);
         if (stopping || !everywhere || slack.moving() || slack.pods() < claim.pods()) {
             standing = said(slack);
@@ -244,12 +245,9 @@ final class AppDrain {
                 .map(sides -> sides.replicaSets().stream().allMatch(set -> {
                     long there = sides.pods().stream()
                             .filter(each -> !DrainedPods.leaving(each))
-                            .filter(each -> DrainedPods.controller(each)
-                                    .filter(ref -> set.getMetadata().getUid().equals(ref.getUid()))
-                                    .isPresent())
+                            .filter(each -> Workloads.owns(set, each))
                             .count();
-                    Integer wanted = set.getSpec().getReplicas();
-                    return there >= (wanted == null ? 1 : wanted);
+                    return there >= Workloads.replicas(set);
                 }))
                 .orElse(true);
         boolean gone = objects.of(app).stream().noneMatch(each -> wasEvicted(each) && !DrainedPods.leaving(each));

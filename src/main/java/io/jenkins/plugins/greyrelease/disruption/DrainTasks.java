@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.disruption.round.NodeFit;
 import io.jenkins.plugins.greyrelease.disruption.round.ResourceAmount;
 import io.jenkins.plugins.greyrelease.disruption.round.RoundTask;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -41,7 +43,7 @@ final class DrainTasks {
         List<RoundTask.Tenant> tenants = new ArrayList<>();
         for (Pod pod : objects.pods()) {
             String node = DrainedPods.node(pod);
-            if (node.isEmpty() || DrainedPods.over(pod)) {
+            if (node.isEmpty() || PodState.ended(pod)) {
                 continue;
             }
             if (objects.moves(pod) && !JenkinsAgents.is(pod)) {
@@ -69,7 +71,7 @@ final class DrainTasks {
 
     static String rack(Node node) {
         return RACK.stream()
-                .map(key -> NodeLabels.label(node, key))
+                .map(key -> Workloads.label(node, key))
                 .filter(value -> !value.isEmpty())
                 .findFirst()
                 .orElse("");

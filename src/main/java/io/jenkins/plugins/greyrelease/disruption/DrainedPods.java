@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.disruption.round.NodeFit;
 import io.jenkins.plugins.greyrelease.disruption.round.ResourceAmount;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.Map;
 import java.util.Optional;
@@ -39,14 +40,9 @@ final class DrainedPods {
                 .isPresent();
     }
 
-    static boolean over(Pod pod) {
-        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
-        return "Succeeded".equals(phase) || "Failed".equals(phase);
-    }
-
     /** Whether a drain has to do with it: it runs, and nobody brings it back on the same node. */
     static boolean moves(Pod pod) {
-        return !mirror(pod) && !ofDaemonSet(pod) && !over(pod);
+        return !mirror(pod) && !ofDaemonSet(pod) && !PodState.ended(pod);
     }
 
     static boolean leaving(Pod pod) {

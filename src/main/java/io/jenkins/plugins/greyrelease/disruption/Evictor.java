@@ -5,7 +5,6 @@ import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions.Propagation;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
-import io.jenkins.plugins.greyrelease.runtime.Causes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -73,9 +72,6 @@ final class Evictor {
 
     /** The port's own exception; any other is an error in this program, with its text. */
     static KubeException cause(Throwable failure) {
-        Throwable cause = Causes.of(failure);
-        return cause instanceof KubeException kube
-                ? kube
-                : new KubeException("", "drain", Reason.SERVER_ERROR, 0, cause.toString());
+        return KubeException.of("", "drain", failure);
     }
 }

@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.release.overview.Asked;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -78,17 +79,19 @@ public record IsolatedPod(
 
     /** Reads what {@link #of} wrote; empty if the pod is not isolated. */
     public static Optional<IsolatedPod> read(String cluster, Pod pod) {
-        if (!ALL.getMatchLabels().entrySet().stream()
-                .allMatch(each -> each.getValue().equals(labels(pod).get(each.getKey())))) {
+        if (!Selector.matches(ALL, labels(pod))) {
             return Optional.empty();
         }
-        Map<String, String> annotations = pod.getMetadata().getAnnotations();
-        String text = annotations == null ? "" : annotations.getOrDefault(MARK, "");
+        String text = Workloads.annotation(pod, MARK).orElse("");
         try {
             JsonNode note = Json.readTree(text);
-            return Optional.of(new IsolatedPod(cluster, pod, note.path("app").asText(),
+            return Optional.of(new IsolatedPod(
+                    cluster,
+                    pod,
+                    note.path("app").asText(),
                     note.path("by").asText(),
-                    Optional.of(Instant.parse(note.path("at").asText())), Json.textFields(note.path("labels"))));
+                    Optional.of(Instant.parse(note.path("at").asText())),
+                    Json.textFields(note.path("labels"))));
         } catch (JsonProcessingException | DateTimeException e) {
             // somebody edited the annotation: the pod is isolated all the same
             return Optional.of(new IsolatedPod(cluster, pod, "", "", Optional.empty(), Map.of()));

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.disruption;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -50,14 +51,14 @@ public record NodeLabels(String id, Phase phase, int round) {
 
     /** The mark on a node; one whose phase nobody knows counts as DRAINING, which is done again. */
     public static Optional<NodeLabels> on(Node node) {
-        String id = label(node, ID);
+        String id = Workloads.label(node, ID);
         if (id.isEmpty()) {
             return Optional.empty();
         }
-        String round = label(node, ROUND);
+        String round = Workloads.label(node, ROUND);
         int number = round.matches("\\d{1,6}") ? Integer.parseInt(round) : 0;
         for (Phase each : Phase.values()) {
-            if (each.label().equals(label(node, PHASE))) {
+            if (each.label().equals(Workloads.label(node, PHASE))) {
                 return Optional.of(new NodeLabels(id, each, number));
             }
         }
@@ -102,11 +103,6 @@ public record NodeLabels(String id, Phase phase, int round) {
     /** Whether a node is closed for new pods, by whomever. */
     public static boolean cordoned(Node node) {
         return node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
-    }
-
-    static String label(Node node, String key) {
-        Map<String, String> labels = node.getMetadata().getLabels();
-        return labels == null ? "" : labels.getOrDefault(key, "");
     }
 
     private static Map<String, String> labels(Node node) {

@@ -102,10 +102,7 @@ public final class PodOwners {
                         .getNamespace()
                         .equals(set.getMetadata().getNamespace()))
                 .filter(each -> Selector.matches(
-                        each.getSpec().getSelector(),
-                        set.getMetadata().getLabels() == null
-                                ? Map.of()
-                                : set.getMetadata().getLabels()))
+                        each.getSpec().getSelector(), set.getMetadata().getLabels()))
                 .map(each -> each.getMetadata().getName())
                 .findFirst();
     }

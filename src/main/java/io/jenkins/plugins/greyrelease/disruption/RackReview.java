@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.disruption.CrowdedApp.Missing;
 import io.jenkins.plugins.greyrelease.disruption.round.NodeFit;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.ArrayList;
@@ -97,7 +98,7 @@ public record RackReview(
         PodOwners owners = new PodOwners(deployments, objects.sets());
         Map<String, List<Pod>> apps = new TreeMap<>();
         objects.pods().stream()
-                .filter(pod -> !DrainedPods.node(pod).isEmpty() && !DrainedPods.over(pod))
+                .filter(pod -> !DrainedPods.node(pod).isEmpty() && !PodState.ended(pod))
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .forEach(pod -> apps.computeIfAbsent(owners.app(pod), app -> new ArrayList<>())
                         .add(pod));

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.disruption;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -191,7 +192,7 @@ final class ReturningNodes {
     private static List<Pod> daemons(DrainSnapshot objects, String node) {
         return objects.pods().stream()
                 .filter(each -> DrainedPods.node(each).equals(node) && DrainedPods.ofDaemonSet(each))
-                .filter(each -> !DrainedPods.leaving(each) && !DrainedPods.over(each))
+                .filter(each -> !DrainedPods.leaving(each) && !PodState.ended(each))
                 .toList();
     }
 

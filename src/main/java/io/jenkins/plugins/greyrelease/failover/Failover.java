@@ -78,7 +78,7 @@ public final class Failover {
                         FailoverVerdict.beforePlan(survey, terms.partly())
                                 .ifPresentOrElse(this::end, () -> plan(survey));
                     } else {
-                        end(Outcome.REFUSED, Causes.words(Causes.of(failure)), FailoverPlan.NOTHING);
+                        end(Outcome.REFUSED, Causes.words(failure), FailoverPlan.NOTHING);
                     }
                 }));
         return result;
@@ -138,7 +138,7 @@ public final class Failover {
                     if (failure != null) {
                         end(
                                 Outcome.FAILED,
-                                "not all numbers of pods are noted, run it again: " + Causes.words(Causes.of(failure)),
+                                "not all numbers of pods are noted, run it again: " + Causes.words(failure),
                                 FailoverPlan.NOTHING);
                         return;
                     }
@@ -182,7 +182,7 @@ public final class Failover {
                 end(
                         Outcome.REFUSED,
                         "nobody has said that " + names + " is off, so nothing was changed: "
-                                + (failure == null ? objection : Causes.words(Causes.of(failure))),
+                                + (failure == null ? objection : Causes.words(failure)),
                         plan);
             }
         }));
@@ -285,8 +285,7 @@ public final class Failover {
                     cluster(move.receiver()), move.app().namespace(), move.app().app(), entry));
         }
         return written.exceptionally(failure -> {
-            serial.execute(
-                    () -> hooks.log(end.app().words() + ": not in the history: " + Causes.words(Causes.of(failure))));
+            serial.execute(() -> hooks.log(end.app().words() + ": not in the history: " + Causes.words(failure)));
             return null;
         });
     }

@@ -25,20 +25,7 @@ import java.util.function.Function;
  * read. A run that relies on the giver must claim the share there first. That claim either makes the write conflict, or
  * follows it and starts the pods again.
  */
-final class MoveDecision {
-
-    private final AppKey app;
-    private final List<Transfer> transfers;
-    private final Turn turn;
-    private final MoveView view;
-
-    MoveDecision(AppKey app, List<Transfer> transfers, Turn turn, MoveView view) {
-        this.app = app;
-        this.transfers = transfers;
-        this.turn = turn;
-        this.view = view;
-    }
-
+record MoveDecision(AppKey app, List<Transfer> transfers, Turn turn, MoveView view) {
     /**
      * The next step until the givers are scaled down.
      *

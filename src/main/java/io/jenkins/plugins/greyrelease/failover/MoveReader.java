@@ -16,23 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Reads the {@link MoveView} of one app. Futures fail with the first {@link KubeException}. */
-final class MoveReader {
-
-    private final AppKey app;
-    private final SortedMap<String, Cluster> clusters;
-    private final Set<String> receivers;
-    private final Map<String, String> autoscalers;
-
-    /** @param autoscalers the names of the app's HorizontalPodAutoscalers when the plan was made, by cluster */
-    MoveReader(
-            AppKey app, SortedMap<String, Cluster> clusters, Set<String> receivers, Map<String, String> autoscalers) {
-        this.app = app;
-        this.clusters = clusters;
-        this.receivers = receivers;
-        this.autoscalers = autoscalers;
-    }
-
+/**
+ * Reads the {@link MoveView} of one app. Futures fail with the first {@link KubeException}.
+ *
+ * @param autoscalers the names of the app's HorizontalPodAutoscalers when the plan was made, by cluster
+ */
+record MoveReader(
+        AppKey app, SortedMap<String, Cluster> clusters, Set<String> receivers, Map<String, String> autoscalers) {
     CompletableFuture<MoveView> read() {
         SortedMap<String, AppSite> sites = new ConcurrentSkipListMap<>();
         Map<String, Integer> available = new ConcurrentHashMap<>();

@@ -9,6 +9,7 @@ import io.jenkins.plugins.greyrelease.disruption.NodeLabels;
 import io.jenkins.plugins.greyrelease.disruption.round.NodeFit;
 import io.jenkins.plugins.greyrelease.disruption.round.ResourceAmount;
 import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -41,8 +42,7 @@ final class NodeSeats {
     }
 
     private static boolean runs(Pod pod) {
-        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
-        return pod.getSpec().getNodeName() != null && !"Succeeded".equals(phase) && !"Failed".equals(phase);
+        return pod.getSpec().getNodeName() != null && !PodState.ended(pod);
     }
 
     /** Free CPU of all nodes, to compare clusters by. */

@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.failover;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
@@ -65,14 +64,10 @@ final class Obstacles {
     }
 
     private static Optional<String> keda(Autoscalers found) {
-        return found instanceof Autoscalers.Keda keda && !isPaused(keda.object())
+        return found instanceof Autoscalers.Keda keda
+                        && !Workloads.annotation(keda.object(), PAUSED).equals(Optional.of("true"))
                 ? Optional.of(keda.kind().named(keda.name()))
                 : Optional.empty();
-    }
-
-    private static boolean isPaused(HasMetadata scaledObject) {
-        Map<String, String> annotations = scaledObject.getMetadata().getAnnotations();
-        return annotations != null && "true".equals(annotations.get(PAUSED));
     }
 
     /** Services that lead to the app in the one cluster and not in the other. */

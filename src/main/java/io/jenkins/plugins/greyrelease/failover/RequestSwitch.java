@@ -56,8 +56,8 @@ final class RequestSwitch {
     private void begin() {
         if (coming.isEmpty() && !up.isEmpty() && asked == null && answer.isEmpty()) {
             asked = hooks.switchRequests(List.copyOf(up));
-            asked.whenComplete((no, failure) -> serial.execute(
-                    () -> answer = Optional.of(failure == null ? no : Causes.words(Causes.of(failure)))));
+            asked.whenComplete((no, failure) ->
+                    serial.execute(() -> answer = Optional.of(failure == null ? no : Causes.words(failure))));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.jenkins.plugins.greyrelease.failover;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
@@ -8,6 +7,7 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Patch;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ record SiteNote(String cluster, AppKey app, Map<String, String> labels) {
 
     /** The note does not depend on the rest of the Deployment, so the write needs no resourceVersion. */
     CompletableFuture<Deployment> write(Cluster target) {
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        ObjectNode patch = Json.createObjectNode();
         labels.forEach(patch.putObject("metadata").putObject("labels")::put);
         return target.patch(
                 Kind.DEPLOYMENT, app.namespace(), app.app(), Patch.merge(patch.toString()), WriteOptions.FOR_REAL);

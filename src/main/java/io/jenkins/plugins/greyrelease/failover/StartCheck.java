@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Checks whether the pods of apps could start in one cluster. Each object is read once, however many apps need it. */
@@ -32,7 +31,6 @@ final class StartCheck {
     private final Cluster cluster;
     private final ImageSources images;
     private final Map<List<Object>, CompletableFuture<Findings>> checked = new HashMap<>();
-    private final Supplier<CompletableFuture<Optional<List<StorageClass>>>> readClasses;
     private CompletableFuture<Optional<List<StorageClass>>> classes;
 
     /**
@@ -64,8 +62,6 @@ final class StartCheck {
     StartCheck(Cluster cluster, ImageSources images) {
         this.cluster = cluster;
         this.images = images;
-        NamespaceLists lists = new NamespaceLists(cluster, List.of());
-        this.readClasses = () -> lists.ifPermitted(lists.everywhere(Kind.STORAGE_CLASS));
     }
 
     /** Fails with the first {@link KubeException}. */
@@ -120,7 +116,8 @@ final class StartCheck {
 
     private synchronized CompletableFuture<Optional<List<StorageClass>>> storageClasses() {
         if (classes == null) {
-            classes = readClasses.get();
+            NamespaceLists lists = new NamespaceLists(cluster, List.of());
+            classes = lists.ifPermitted(lists.everywhere(Kind.STORAGE_CLASS));
         }
         return classes;
     }

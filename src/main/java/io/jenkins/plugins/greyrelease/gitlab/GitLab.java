@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.gitlab;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
 import io.jenkins.plugins.greyrelease.http.HttpCaller;
@@ -10,6 +8,7 @@ import io.jenkins.plugins.greyrelease.http.HttpFailure.Reason;
 import io.jenkins.plugins.greyrelease.http.RetryingClient;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Redaction;
 import java.net.URI;
@@ -122,7 +121,10 @@ public final class GitLab {
             body.put("target_url", page);
         }
         String statuses = "/projects/" + encoded(project) + "/statuses/" + commit.id();
-        return Futures.recover(call("set the status of " + commit.id(), "POST", statuses, body).thenApply(done -> null), cause -> cause instanceof HttpFailure http && http.answer().contains(SAME), null);
+        return Futures.recover(
+                call("set the status of " + commit.id(), "POST", statuses, body).thenApply(done -> null),
+                cause -> cause instanceof HttpFailure http && http.answer().contains(SAME),
+                null);
     }
 
     /**
@@ -161,7 +163,9 @@ public final class GitLab {
                 .thenCompose(id -> id.isEmpty()
                         ? call(doing, "POST", notes, body)
                         : call(doing, "PUT", notes + "/" + id.get(), body)
-                                .exceptionallyCompose(failure -> HttpFailure.is(failure, Reason.FORBIDDEN) ? call(doing, "POST", notes, body) : CompletableFuture.failedFuture(failure)))
+                                .exceptionallyCompose(failure -> HttpFailure.is(failure, Reason.FORBIDDEN)
+                                        ? call(doing, "POST", notes, body)
+                                        : CompletableFuture.failedFuture(failure)))
                 .thenApply(done -> null);
     }
 
@@ -203,7 +207,8 @@ public final class GitLab {
         Throwable cause = Causes.of(failure);
         return new CompletionException(
                 cause instanceof HttpFailure http && http.reason() == Reason.NOT_FOUND
-                        ? http.reworded(doing,
+                        ? http.reworded(
+                                doing,
                                 "check project and commit, and that its account is a member of the project, at least a"
                                         + " Developer")
                         : cause);

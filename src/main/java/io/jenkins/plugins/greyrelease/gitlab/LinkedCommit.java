@@ -118,7 +118,9 @@ public final class LinkedCommit extends RunFollower {
         }
 
         CompletableFuture<Void> all() {
-            return gitlab.find(link.project(), link.id().isEmpty() ? link.commit() : link.id()).thenCompose(this::write).exceptionally(this::noteFailure);
+            return gitlab.find(link.project(), link.id().isEmpty() ? link.commit() : link.id())
+                    .thenCompose(this::write)
+                    .exceptionally(this::noteFailure);
         }
 
         /** What GitLab knows by now, noted in what has become of the link meanwhile. */
@@ -152,9 +154,12 @@ public final class LinkedCommit extends RunFollower {
 
         /** One call after the other: GitLab limits how many come at once. */
         private CompletableFuture<Void> then(CompletableFuture<Void> before, Supplier<CompletableFuture<Void>> next) {
-            return before.thenCompose(done -> next.get()).exceptionally(this::noteFailure); }
+            return before.thenCompose(done -> next.get()).exceptionally(this::noteFailure);
+        }
 
- private Void noteFailure(Throwable failure) { failed.add(HttpFailure.words(failure)); return null;
+        private Void noteFailure(Throwable failure) {
+            failed.add(HttpFailure.words(failure));
+            return null;
         }
 
         /** What begins again is another deployment. */

@@ -18,20 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** A registry until it is halted: then every call fails, and blobs that are being read end at their next piece. */
-final class CancellableRegistry implements Registry {
+/**
+ * A registry until it is halted: then every call fails, and blobs that are being read end at their next piece.
+ *
+ * @param why the reason to halt; empty: go on
+ */
+record CancellableRegistry(Registry registry, Supplier<Optional<String>> why, Scheduler scheduler) implements Registry {
     private static final Duration LOOK = Duration.ofSeconds(1);
-
-    private final Registry registry;
-    private final Supplier<Optional<String>> why;
-    private final Scheduler scheduler;
-
-    /** @param why the reason to halt; empty: go on */
-    CancellableRegistry(Registry registry, Supplier<Optional<String>> why, Scheduler scheduler) {
-        this.registry = registry;
-        this.why = why;
-        this.scheduler = scheduler;
-    }
 
     /** What calls fail with that were not made any more. */
     static final class HaltedException extends RuntimeException {

@@ -1,27 +1,19 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.image.Registry;
 import io.jenkins.plugins.greyrelease.image.copy.ImageVerification;
 import io.jenkins.plugins.greyrelease.image.copy.SignatureSearch;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What a destination lacks of what was wished for, asked of itself. Thread-safe. */
-final class DestinationCheck {
-    private final Registry there;
-    private final Registry source;
-    private final SyncRequest request;
-
-    /** @param source has the same image */
-    DestinationCheck(Registry there, Registry source, SyncRequest request) {
-        this.there = there;
-        this.source = source;
-        this.request = request;
-    }
-
+/**
+ * What a destination lacks of what was wished for, asked of itself. Thread-safe.
+ *
+ * @param source has the same image
+ */
+record DestinationCheck(Registry there, Registry source, SyncRequest request) {
     /** Everything that is lacking, each in a few words; none: all is there. */
     CompletableFuture<List<String>> lacks() {
         return ImageVerification.of(there, source, request.repository(), request.digest())
@@ -34,7 +26,8 @@ final class DestinationCheck {
                         if (!is) {
                             lacks.add("a signature");
                         }
-                        return Futures.inOrder(request.tags(), tag -> checkTag(tag, lacks)).thenApply(done -> lacks);
+                        return Futures.inOrder(request.tags(), tag -> checkTag(tag, lacks))
+                                .thenApply(done -> lacks);
                     });
                 });
     }
@@ -51,7 +44,8 @@ final class DestinationCheck {
                 : CompletableFuture.completedFuture(true);
     }
 
-    private CompletableFuture<Void> checkTag(String tag, List<String> lacks) { return there.stored(request.repository(), tag).thenAccept(found -> {
+    private CompletableFuture<Void> checkTag(String tag, List<String> lacks) {
+        return there.stored(request.repository(), tag).thenAccept(found -> {
             if (found.map(Registry.Stored::digest)
                     .filter(request.digest()::equals)
                     .isEmpty()) {

@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.jenkins.plugins.greyrelease.harbor.api.ApiClient;
@@ -16,6 +14,7 @@ import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.http.RetryingClient;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -119,8 +118,9 @@ public final class Harbor {
     /** Begins a scan; one that is under way already is as good. */
     CompletableFuture<Void> beginScan(String repository, String digest) {
         String[] at = project(repository);
-        CompletableFuture<Void> begun = call(client("scan " + repository + "@" + digest), c -> new ArtifactApi(c).scanArtifact(at[0], at[1], digest));
-return Futures.recover(begun, cause -> HttpFailure.is(cause, HttpFailure.Reason.CONFLICT), null);
+        CompletableFuture<Void> begun = call(client("scan " + repository + "@" + digest), c -> new ArtifactApi(c)
+                .scanArtifact(at[0], at[1], digest));
+        return Futures.recover(begun, cause -> HttpFailure.is(cause, HttpFailure.Reason.CONFLICT), null);
     }
 
     /**
@@ -144,8 +144,7 @@ return Futures.recover(begun, cause -> HttpFailure.is(cause, HttpFailure.Reason.
         };
     }
 
-    private <T> CompletableFuture<List<T>> pages(
-            String doing, IntFunction<Call<List<T>>> read) {
+    private <T> CompletableFuture<List<T>> pages(String doing, IntFunction<Call<List<T>>> read) {
         return from(1, client(doing), read, new ArrayList<>());
     }
 

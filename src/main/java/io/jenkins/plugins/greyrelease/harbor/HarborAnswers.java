@@ -119,11 +119,9 @@ final class HarborAnswers {
 
     static HttpFailure unreadable(String system) {
         // without the parser's own exception, which quotes the answer
-        return new HttpFailure(
+        return HttpFailure.unexpected(
                 system,
                 "read what Harbor answered",
-                Reason.UNEXPECTED,
-                0,
                 "it is not what Harbor 2.x answers",
                 "is this a Harbor, and not a proxy's page?");
     }

@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
-import java.util.function.Supplier;
-
 import io.jenkins.plugins.greyrelease.image.Registry;
 import io.jenkins.plugins.greyrelease.image.copy.CopyProgress;
 import io.jenkins.plugins.greyrelease.image.copy.CopyResult;
@@ -14,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Brings one image over one link and proves that it is there. Whatever is said on the way, what counts is what the
@@ -45,13 +44,13 @@ final class LinkSync {
      * @param deadline on the scheduler's monotonic clock
      * @param halted why nothing more is to be done; empty: go on
      */
-    record Surroundings(Scheduler scheduler, Ids ids, Consumer<String> log, Duration deadline, Supplier<Optional<String>> halted) {
+    record Surroundings(
+            Scheduler scheduler, Ids ids, Consumer<String> log, Duration deadline, Supplier<Optional<String>> halted) {
         Duration left() {
             Duration left = deadline.minus(scheduler.elapsed());
             return left.isNegative() ? Duration.ZERO : left;
         }
     }
-
 
     /** What an image lacks, or where it is not allowed to be: no failure of a call. */
     static final class UndeliveredException extends RuntimeException {

@@ -114,7 +114,8 @@ public final class Replication {
             missing("it is not followed any more; Harbor goes on with it");
             return;
         }
-        unlessThere(execution, failure -> { if (looksAfterTheEnd > 0) {
+        unlessThere(execution, failure -> {
+            if (looksAfterTheEnd > 0) {
                 again(execution, failure);
             } else {
                 ask(execution);
@@ -131,7 +132,8 @@ public final class Replication {
 
     /** The execution that was under way may have brought the image, or have begun before it was there. */
     private void startAgain(long skipped) {
-        unlessThere(skipped, failure -> { if (stopped || scheduler.elapsed().compareTo(deadline) >= 0) {
+        unlessThere(skipped, failure -> {
+            if (stopped || scheduler.elapsed().compareTo(deadline) >= 0) {
                 missing("the time is up; another execution of the policy is still under way");
             } else {
                 start();
@@ -188,9 +190,19 @@ public final class Replication {
         if (scheduler.elapsed().compareTo(deadline) < 0) {
             later(execution);
         } else {
-            unlessThere(execution, failure -> missing("the time is up; Harbor goes on with it, if it does")); } }
+            unlessThere(execution, failure -> missing("the time is up; Harbor goes on with it, if it does"));
+        }
+    }
 
-    private void unlessThere(long execution, Consumer<Throwable> otherwise) { there.get().whenComplete((is, failure) -> { if (failure == null && is) { arrived(execution); } else { otherwise.accept(failure); } }); }
+    private void unlessThere(long execution, Consumer<Throwable> otherwise) {
+        there.get().whenComplete((is, failure) -> {
+            if (failure == null && is) {
+                arrived(execution);
+            } else {
+                otherwise.accept(failure);
+            }
+        });
+    }
 
     /** What the execution says now is told only if it is anything but that it succeeded. */
     private void arrived(long execution) {
@@ -218,5 +230,4 @@ public final class Replication {
     private static boolean passing(Throwable failure) {
         return Causes.of(failure) instanceof HttpFailure known && known.passing();
     }
-
 }

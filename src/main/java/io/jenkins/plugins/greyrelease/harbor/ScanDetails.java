@@ -1,10 +1,9 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
-import io.jenkins.plugins.greyrelease.runtime.Json;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.image.registry.HarborArtifacts;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -14,23 +13,14 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /** What Harbor knows of the scan of one image beyond its summary. Thread-safe. */
-final class ScanDetails {
-    private final Harbor harbor;
-    private final String repository;
-    private final String digest;
-    private final String artifact;
-
-    ScanDetails(Harbor harbor, String repository, String digest) {
-        this.harbor = harbor;
-        this.repository = repository;
-        this.digest = digest;
-        this.artifact = HarborArtifacts.path(repository, digest);
-    }
-
+record ScanDetails(Harbor harbor, String repository, String digest) {
     /** Whether one of the images of a list is being scanned, or waits for its turn: the summary does not say so. */
     CompletableFuture<Boolean> underWay() {
-        return harbor.read("look at the platforms of " + shown(), artifact).thenCompose(list -> {
-            var scans = Json.elements(list.path("references")).map(each -> harbor.scan(repository, each.path("child_digest").asText())).toList();
+        return harbor.read("look at the platforms of " + shown(), artifact()).thenCompose(list -> {
+            var scans = Json.elements(list.path("references"))
+                    .map(each ->
+                            harbor.scan(repository, each.path("child_digest").asText()))
+                    .toList();
             return Futures.all(scans)
                     .thenApply(all -> all.stream().flatMap(Optional::stream).anyMatch(Scan::running));
         });
@@ -44,7 +34,9 @@ final class ScanDetails {
         return allowed()
                 .thenCompose(allowed -> allowed.isEmpty()
                         ? CompletableFuture.completedFuture(scan)
-                        : harbor.read("list the vulnerabilities of " + shown(), artifact + "/additions/vulnerabilities")
+                        : harbor.read(
+                                        "list the vulnerabilities of " + shown(),
+                                        artifact() + "/additions/vulnerabilities")
                                 .thenApply(reports -> without(scan, reports, allowed)));
     }
 
@@ -97,6 +89,10 @@ final class ScanDetails {
                 .max(Severity::compareTo)
                 .orElse(Severity.NONE);
         return new Scan(scan.status(), scan.percent(), Optional.of(worst), counts);
+    }
+
+    private String artifact() {
+        return HarborArtifacts.path(repository, digest);
     }
 
     private String shown() {

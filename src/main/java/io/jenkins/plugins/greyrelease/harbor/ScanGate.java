@@ -1,9 +1,8 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
@@ -77,7 +76,8 @@ public final class ScanGate {
     }
 
     private void look() {
-        Futures.onSuccess(harbor.scan(repository, digest), verdict, scan -> { if (scan.filter(Scan::done).isPresent()) {
+        Futures.onSuccess(harbor.scan(repository, digest), verdict, scan -> {
+            if (scan.filter(Scan::done).isPresent()) {
                 judge(scan.get());
             } else if (stopped || scheduler.elapsed().compareTo(deadline) >= 0) {
                 String is = scan.map(known -> "says " + known.end()).orElse("has not begun");
@@ -94,7 +94,8 @@ public final class ScanGate {
 
     /** Other images of the list are done: the rest waits for the scanner, or failed. */
     private void finish(Optional<Scan> before) {
-        Futures.onSuccess(details.underWay(), verdict, is -> { if (is) {
+        Futures.onSuccess(details.underWay(), verdict, is -> {
+            if (is) {
                 later();
             } else {
                 begin(before);

@@ -1,9 +1,8 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
-import java.util.stream.Stream;
-
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** How bad a vulnerability is, in Harbor's words, from harmless to worst. */
 public enum Severity {
@@ -16,7 +15,9 @@ public enum Severity {
 
     /** Reads Harbor's word; empty for {@code Unknown} and others: nobody knows how bad that is. */
     static Optional<Severity> of(String word) {
-        return Stream.of(values()).filter(each -> each.name().equalsIgnoreCase(word)).findFirst();
+        return Stream.of(values())
+                .filter(each -> each.name().equalsIgnoreCase(word))
+                .findFirst();
     }
 
     /** As people write it: {@code high}. */

@@ -66,8 +66,7 @@ public record SyncRoute(Harbor keeper, HarborPolicy policy) {
     }
 
     private static String lack(List<HarborPolicy> reaching) {
-        List<String> names =
-                reaching.stream().map(p -> "'" + p.name() + "'").toList();
+        List<String> names = reaching.stream().map(p -> "'" + p.name() + "'").toList();
         return names.isEmpty()
                 ? "has no replication policy between the two"
                 : "has replication policies between the two that do not bring this image, or are off: "

@@ -1,11 +1,10 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.Registry;
 import io.jenkins.plugins.greyrelease.image.copy.CopyProgress;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -57,7 +56,6 @@ final class TransferProbe {
         });
     }
 
-
     /** Asks the destination for what was missing the last time. */
     CompletableFuture<CopyProgress> look() {
         return Futures.inOrder(List.copyOf(missing.values()), this::look)
@@ -65,7 +63,8 @@ final class TransferProbe {
                         new CopyProgress(arrived, total, scheduler.elapsed().minus(begun)));
     }
 
-    private CompletableFuture<Void> look(Descriptor blob) { return there.has(repository, blob.digest()).thenAccept(is -> {
+    private CompletableFuture<Void> look(Descriptor blob) {
+        return there.has(repository, blob.digest()).thenAccept(is -> {
             if (is && missing.remove(blob.digest()) != null) {
                 arrived += blob.size();
             }

@@ -25,49 +25,40 @@ public final class AutoscalerFreeze {
 
     /**
      * The write that freezes an HPA: {@code minReplicas: 1} and {@code selectPolicy: Disabled} both ways, so that it
-     * neither follows the load nor sets a shrinking Deployment back to its minimum.
+     * neither follows the load nor sets a shrinking Deployment back to its minimum. A ScaledObject is paused instead,
+     * with KEDA's own annotation.
      *
      * @param release id of the release
      * @return Nothing if this release holds it already; Refuse if another one does
      */
-    public static FreezeWrite freeze(HorizontalPodAutoscaler hpa, String release) {
-        return state(hpa) instanceof FreezeState.Free ? HpaFreeze.freeze(hpa, release) : held(state(hpa), hpa, release);
+    public static FreezeWrite freeze(HasMetadata autoscaler, String release) {
+        FreezeState state = state(autoscaler);
+        if (!(state instanceof FreezeState.Free)) {
+            return held(state, autoscaler, release);
+        }
+        return autoscaler instanceof HorizontalPodAutoscaler hpa
+                ? HpaFreeze.freeze(hpa, release)
+                : KedaFreeze.freeze((GenericKubernetesResource) autoscaler, release);
     }
 
     /**
-     * The write that pauses KEDA's autoscaler, with KEDA's own annotation.
-     *
-     * @return as for an HPA
-     */
-    public static FreezeWrite freeze(GenericKubernetesResource scaledObject, String release) {
-        return state(scaledObject) instanceof FreezeState.Free
-                ? KedaFreeze.freeze(scaledObject, release)
-                : held(state(scaledObject), scaledObject, release);
-    }
-
-    /**
-     * The write that gives an HPA back: every field that still is as the freeze left it becomes what it was (absent
+     * The write that gives an autoscaler back: every field that still is as the freeze left it becomes what it was (absent
      * again, if it was absent), and the annotation goes. Fields that somebody changed meanwhile stay as they are and
      * are listed.
      *
      * @return Nothing if it is not frozen; Refuse if the annotation cannot be read
      */
-    public static FreezeWrite thaw(HorizontalPodAutoscaler hpa) {
+    public static FreezeWrite thaw(HasMetadata autoscaler) {
         try {
-            Optional<FreezeAnnotation> originals = FreezeAnnotation.on(hpa);
-            return originals.isEmpty() ? new FreezeWrite.Nothing() : HpaFreeze.thaw(hpa, originals.get());
+            Optional<FreezeAnnotation> originals = FreezeAnnotation.on(autoscaler);
+            if (originals.isEmpty()) {
+                return new FreezeWrite.Nothing();
+            }
+            return autoscaler instanceof HorizontalPodAutoscaler hpa
+                    ? HpaFreeze.thaw(hpa, originals.get())
+                    : KedaFreeze.thaw((GenericKubernetesResource) autoscaler, originals.get());
         } catch (JsonProcessingException e) {
-            return new FreezeWrite.Refuse(unreadable(hpa, e));
-        }
-    }
-
-    /** The write that gives KEDA's autoscaler back; as for an HPA. */
-    public static FreezeWrite thaw(GenericKubernetesResource scaledObject) {
-        try {
-            Optional<FreezeAnnotation> originals = FreezeAnnotation.on(scaledObject);
-            return originals.isEmpty() ? new FreezeWrite.Nothing() : KedaFreeze.thaw(scaledObject, originals.get());
-        } catch (JsonProcessingException e) {
-            return new FreezeWrite.Refuse(unreadable(scaledObject, e));
+            return new FreezeWrite.Refuse(unreadable(autoscaler, e));
         }
     }
 
@@ -80,23 +71,18 @@ public final class AutoscalerFreeze {
         }
     }
 
-    /** What is seen on an HPA, somebody else's changes since the freeze included. */
-    public static FreezeState state(HorizontalPodAutoscaler hpa) {
+    /** What is seen on an autoscaler, somebody else's changes since the freeze included. */
+    public static FreezeState state(HasMetadata autoscaler) {
         try {
-            Optional<FreezeAnnotation> originals = FreezeAnnotation.on(hpa);
-            return originals.isEmpty() ? new FreezeState.Free() : HpaFreeze.state(hpa, originals.get());
+            Optional<FreezeAnnotation> originals = FreezeAnnotation.on(autoscaler);
+            if (originals.isEmpty()) {
+                return new FreezeState.Free();
+            }
+            return autoscaler instanceof HorizontalPodAutoscaler hpa
+                    ? HpaFreeze.state(hpa, originals.get())
+                    : KedaFreeze.state((GenericKubernetesResource) autoscaler, originals.get());
         } catch (JsonProcessingException e) {
-            return new FreezeState.Unreadable(unreadable(hpa, e));
-        }
-    }
-
-    /** What is seen on a ScaledObject, somebody else's changes since the freeze included. */
-    public static FreezeState state(GenericKubernetesResource scaledObject) {
-        try {
-            Optional<FreezeAnnotation> originals = FreezeAnnotation.on(scaledObject);
-            return originals.isEmpty() ? new FreezeState.Free() : KedaFreeze.state(scaledObject, originals.get());
-        } catch (JsonProcessingException e) {
-            return new FreezeState.Unreadable(unreadable(scaledObject, e));
+            return new FreezeState.Unreadable(unreadable(autoscaler, e));
         }
     }
 

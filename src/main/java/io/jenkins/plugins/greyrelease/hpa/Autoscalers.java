@@ -39,13 +39,19 @@ public sealed interface Autoscalers {
         int max();
 
         /** Whether a release holds it. */
-        FreezeState state();
+        default FreezeState state() {
+            return AutoscalerFreeze.state(object());
+        }
 
-        /** {@link AutoscalerFreeze#freeze(HorizontalPodAutoscaler, String)}. */
-        FreezeWrite freeze(String release);
+        /** {@link AutoscalerFreeze#freeze}. */
+        default FreezeWrite freeze(String release) {
+            return AutoscalerFreeze.freeze(object(), release);
+        }
 
-        /** {@link AutoscalerFreeze#thaw(HorizontalPodAutoscaler)}. */
-        FreezeWrite thaw();
+        /** {@link AutoscalerFreeze#thaw}. */
+        default FreezeWrite thaw() {
+            return AutoscalerFreeze.thaw(object());
+        }
 
         /** Its name. */
         default String name() {
@@ -69,21 +75,6 @@ public sealed interface Autoscalers {
         public int max() {
             return object.getSpec().getMaxReplicas();
         }
-
-        @Override
-        public FreezeState state() {
-            return AutoscalerFreeze.state(object);
-        }
-
-        @Override
-        public FreezeWrite freeze(String release) {
-            return AutoscalerFreeze.freeze(object, release);
-        }
-
-        @Override
-        public FreezeWrite thaw() {
-            return AutoscalerFreeze.thaw(object);
-        }
     }
 
     /** One ScaledObject of KEDA; the HPA that KEDA made for it is not counted. */
@@ -95,27 +86,12 @@ public sealed interface Autoscalers {
 
         @Override
         public int min() {
-            return KedaSpec.number(object, "minReplicaCount", 0);
+            return KedaSpec.of(object).path("minReplicaCount").asInt(0);
         }
 
         @Override
         public int max() {
-            return KedaSpec.number(object, "maxReplicaCount", 100);
-        }
-
-        @Override
-        public FreezeState state() {
-            return AutoscalerFreeze.state(object);
-        }
-
-        @Override
-        public FreezeWrite freeze(String release) {
-            return AutoscalerFreeze.freeze(object, release);
-        }
-
-        @Override
-        public FreezeWrite thaw() {
-            return AutoscalerFreeze.thaw(object);
+            return KedaSpec.of(object).path("maxReplicaCount").asInt(100);
         }
     }
 

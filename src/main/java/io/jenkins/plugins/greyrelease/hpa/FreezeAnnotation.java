@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBehavior;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.Map;
 import java.util.Optional;
 
@@ -25,7 +26,7 @@ record FreezeAnnotation(String release, ObjectNode before, String rest) {
     }
 
     private static FreezeAnnotation parse(String text) throws JsonProcessingException {
-        JsonNode tree = JsonMergePatch.parse(text);
+        JsonNode tree = Json.readTree(text);
         JsonNode before = tree.path("before");
         if (!tree.path("release").isTextual()
                 || !before.isObject()
@@ -40,7 +41,7 @@ record FreezeAnnotation(String release, ObjectNode before, String rest) {
     }
 
     String text() {
-        ObjectNode tree = JsonMergePatch.object();
+        ObjectNode tree = Json.createObjectNode();
         tree.put("release", release);
         tree.set("before", before);
         tree.put("rest", rest);

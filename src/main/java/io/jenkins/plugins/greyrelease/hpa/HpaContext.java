@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
+import io.jenkins.plugins.greyrelease.kube.PodResources;
 import io.jenkins.plugins.greyrelease.kube.QuotaRoom;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -142,9 +143,7 @@ public record HpaContext(
     private static List<Container> containers(PodSpec spec) {
         List<Container> all = new ArrayList<>(spec.getContainers());
         if (spec.getInitContainers() != null) {
-            spec.getInitContainers().stream()
-                    .filter(each -> "Always".equals(each.getRestartPolicy()))
-                    .forEach(all::add);
+            spec.getInitContainers().stream().filter(PodResources::isSidecar).forEach(all::add);
         }
         return all;
     }

@@ -46,14 +46,14 @@ final class HpaFreeze {
     }
 
     static FreezeWrite freeze(HorizontalPodAutoscaler hpa, String release) {
-        ObjectNode before = JsonMergePatch.object();
+        ObjectNode before = Json.createObjectNode();
         JsonNode spec = JsonMergePatch.tree(hpa.getSpec());
         for (String field : List.of(MIN, BEHAVIOR)) {
             if (spec.has(field)) {
                 before.set(field, spec.get(field));
             }
         }
-        ObjectNode body = JsonMergePatch.object();
+        ObjectNode body = Json.createObjectNode();
         ObjectNode frozen = body.putObject("spec");
         frozen.put(MIN, FROZEN_MIN);
         frozen.putObject(BEHAVIOR);
@@ -85,7 +85,7 @@ final class HpaFreeze {
         } else if (current.has(BEHAVIOR)) {
             wanted.set(BEHAVIOR, withoutOurSwitches(hpa.getSpec().getBehavior(), originals));
         }
-        ObjectNode body = JsonMergePatch.object();
+        ObjectNode body = Json.createObjectNode();
         ObjectNode change = JsonMergePatch.mergePatch(current, wanted);
         if (!change.isEmpty()) {
             body.set("spec", change);

@@ -2,21 +2,16 @@ package io.jenkins.plugins.greyrelease.hpa;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
 import io.jenkins.plugins.greyrelease.runtime.Json;
-import java.util.Map;
+import java.util.List;
 import java.util.TreeSet;
 
 /** JSON trees, and the merge patch (RFC 7386) that leads from one to another. */
 final class JsonMergePatch {
     private JsonMergePatch() {}
-
-    static ObjectNode object() {
-        return JsonNodeFactory.instance.objectNode();
-    }
 
     /** The object as a tree; null stays null. */
     static @CheckForNull JsonNode tree(Object value) {
@@ -28,16 +23,12 @@ final class JsonMergePatch {
         return tree.isMissingNode() ? null : Json.treeToValue(tree, type);
     }
 
-    static JsonNode parse(String text) throws JsonProcessingException {
-        return Json.readTree(text);
-    }
-
     /**
      * The merge patch from {@code from} to {@code to}: members that went are null, members that stayed are left out.
      * {@code {a:1,b:{c:2,d:3}}} to {@code {b:{c:2,e:4}}} gives {@code {a:null,b:{d:null,e:4}}}.
      */
     static ObjectNode mergePatch(JsonNode from, JsonNode to) {
-        ObjectNode patch = object();
+        ObjectNode patch = Json.createObjectNode();
         TreeSet<String> names = new TreeSet<>();
         from.fieldNames().forEachRemaining(names::add);
         to.fieldNames().forEachRemaining(names::add);
@@ -65,14 +56,14 @@ final class JsonMergePatch {
 
     private static JsonNode sorted(JsonNode node) {
         if (node.isObject()) {
-            ObjectNode result = object();
+            ObjectNode result = Json.createObjectNode();
             TreeSet<String> names = new TreeSet<>();
             node.fieldNames().forEachRemaining(names::add);
             names.forEach(name -> result.set(name, sorted(node.get(name))));
             return result;
         }
         if (node.isArray()) {
-            var result = JsonNodeFactory.instance.arrayNode();
+            var result = Json.createArrayNode();
             node.forEach(each -> result.add(sorted(each)));
             return result;
         }
@@ -81,13 +72,8 @@ final class JsonMergePatch {
 
     /** A copy of {@code node} without the members named. */
     static ObjectNode without(JsonNode node, String... names) {
-        ObjectNode copy = object();
-        for (Map.Entry<String, JsonNode> each : node.properties()) {
-            copy.set(each.getKey(), each.getValue());
-        }
-        for (String name : names) {
-            copy.remove(name);
-        }
-        return copy;
+        ObjectNode copy = Json.createObjectNode();
+        node.properties().forEach(each -> copy.set(each.getKey(), each.getValue()));
+        return copy.remove(List.of(names));
     }
 }

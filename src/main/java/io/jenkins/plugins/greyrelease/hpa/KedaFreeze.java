@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +23,14 @@ final class KedaFreeze {
     private KedaFreeze() {}
 
     static FreezeWrite freeze(GenericKubernetesResource scaledObject, String release) {
-        ObjectNode before = JsonMergePatch.object();
+        ObjectNode before = Json.createObjectNode();
         annotation(scaledObject, PAUSED).ifPresent(value -> before.put(PAUSED, value));
         String text = new FreezeAnnotation(release, before, rest(scaledObject)).text();
         Map<String, Optional<String>> annotations = new TreeMap<>();
         annotations.put(PAUSED, Optional.of(TRUE));
         annotations.put(AutoscalerFreeze.ORIGINALS, Optional.of(text));
         return new FreezeWrite.Write(
-                AutoscalerFreeze.guarded(scaledObject, JsonMergePatch.object(), annotations), List.of());
+                AutoscalerFreeze.guarded(scaledObject, Json.createObjectNode(), annotations), List.of());
     }
 
     static FreezeState state(GenericKubernetesResource scaledObject, FreezeAnnotation originals) {
@@ -51,7 +52,7 @@ final class KedaFreeze {
             annotations.put(PAUSED, before.isTextual() ? Optional.of(before.asText()) : Optional.empty());
         }
         return new FreezeWrite.Write(
-                AutoscalerFreeze.guarded(scaledObject, JsonMergePatch.object(), annotations), edits);
+                AutoscalerFreeze.guarded(scaledObject, Json.createObjectNode(), annotations), edits);
     }
 
     private static List<String> editsOfPause(HasMetadata scaledObject) {
@@ -68,7 +69,7 @@ final class KedaFreeze {
 
     /** Spec and {@code paused-replicas}: setting that would move the Deployment in spite of the pause. */
     private static String rest(GenericKubernetesResource scaledObject) {
-        ObjectNode rest = JsonMergePatch.object();
+        ObjectNode rest = Json.createObjectNode();
         rest.set(
                 "spec",
                 JsonMergePatch.tree(scaledObject.getAdditionalProperties().get("spec")));

@@ -13,8 +13,4 @@ final class KedaSpec {
         JsonNode all = Json.valueToTree(resource.getAdditionalProperties());
         return all.path("spec");
     }
-
-    static int number(GenericKubernetesResource resource, String field, int absent) {
-        return of(resource).path(field).asInt(absent);
-    }
 }

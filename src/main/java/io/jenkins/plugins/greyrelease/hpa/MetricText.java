@@ -57,12 +57,9 @@ public final class MetricText {
      */
     public static MetricSpec resource(String name, String text) {
         Matcher percent = PERCENT.matcher(text);
-        MetricTarget target;
-        if (percent.matches()) {
-            target = new MetricTarget(Integer.valueOf(percent.group(1)), null, "Utilization", null);
-        } else {
-            target = perPod(amount(text, text, RESOURCE_ALLOWED));
-        }
+        MetricTarget target = percent.matches()
+                ? new MetricTarget(Integer.valueOf(percent.group(1)), null, "Utilization", null)
+                : perPod(amount(text, text, RESOURCE_ALLOWED));
         return new MetricSpecBuilder()
                 .withType("Resource")
                 .withNewResource()

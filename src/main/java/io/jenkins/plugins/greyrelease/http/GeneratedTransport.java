@@ -34,14 +34,19 @@ public final class GeneratedTransport extends AsyncClient {
         DirectFuture<HttpResponse<T>> answer = new DirectFuture<>();
         caller.send(doing, with.build()).whenComplete((reply, failure) -> {
             if (failure == null) {
-                InProcessResponse.give(request, reply.status(), reply.headers(), handler, reader -> new Whole(reader, reply.bytes()), answer);
+                InProcessResponse.give(
+                        request,
+                        reply.status(),
+                        reply.headers(),
+                        handler,
+                        reader -> new Whole(reader, reply.bytes()),
+                        answer);
             } else {
                 answer.completeExceptionally(Causes.of(failure));
             }
         });
         return answer;
     }
-
 
     /** Gives everything at the first request. */
     private static final class Whole implements Flow.Subscription {

@@ -209,7 +209,7 @@ public final class HttpCaller {
         if (cause instanceof HttpFailure known) {
             return known;
         } else if (cause instanceof BoundedBody.TooLongException) {
-            failed = new HttpFailure(system, doing, Reason.UNEXPECTED, 0, cause.getMessage(), "");
+            failed = HttpFailure.unexpected(system, doing, cause.getMessage(), "");
         } else if (cause instanceof HttpTimeoutException) {
             failed = new HttpFailure(
                     system, doing, Reason.TIMEOUT, 0, cause.getMessage() + " from " + host, advice(Reason.TIMEOUT));

@@ -144,4 +144,9 @@ public final class HttpFailure extends RuntimeException {
     public HttpFailure reworded(String doing, String advice) {
         return new HttpFailure(system, doing, reason(), status(), answer(), advice);
     }
+
+    /** A failure for a response that makes no sense, reported without its status. */
+    public static HttpFailure unexpected(String system, String doing, String what, String advice) {
+        return new HttpFailure(system, doing, Reason.UNEXPECTED, 0, what, advice);
+    }
 }

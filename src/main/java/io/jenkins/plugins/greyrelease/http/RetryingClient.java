@@ -1,10 +1,9 @@
 package io.jenkins.plugins.greyrelease.http;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.runtime.AdminLog;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.io.IOException;
@@ -220,5 +219,4 @@ public final class RetryingClient extends AsyncClient {
         }
         return failure instanceof HttpTimeoutException ? "no answer in time" : "the connection broke";
     }
-
 }

@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.image;
 
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
-
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
@@ -40,7 +39,8 @@ public record Digest(String algorithm, String hex) {
 
     /** The SHA-256 of some bytes. */
     public static Digest sha256(byte[] bytes) {
-        return new Digest("sha256", HexFormat.of().formatHex(Hashes.digest("SHA-256").digest(bytes)));
+        return new Digest(
+                "sha256", HexFormat.of().formatHex(Hashes.digest("SHA-256").digest(bytes)));
     }
 
     /** A fresh computation of this digest's algorithm. */
@@ -52,7 +52,6 @@ public record Digest(String algorithm, String hex) {
     public boolean equalTo(MessageDigest computed) {
         return hex.equals(HexFormat.of().formatHex(computed.digest()));
     }
-
 
     /** The first twelve hex digits, for tables and progress. */
     public String shown() {

@@ -1,12 +1,10 @@
 package io.jenkins.plugins.greyrelease.image;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
-import io.jenkins.plugins.greyrelease.http.HttpFailure.Reason;
 import io.jenkins.plugins.greyrelease.image.VerifiedBody.WrongBytesException;
 import io.jenkins.plugins.greyrelease.image.tree.FileTree;
 import io.jenkins.plugins.greyrelease.image.tree.LayerNames;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
@@ -162,11 +160,9 @@ public final class FileTrees {
         }
 
         private HttpFailure broken(String why) {
-            return new HttpFailure(
+            return HttpFailure.unexpected(
                     "registry " + registry.name(),
                     "read which folders layer " + layer.digest() + " of " + repository + " has",
-                    Reason.UNEXPECTED,
-                    0,
                     why,
                     "delete the image there and push it again, or build on another one");
         }

@@ -67,7 +67,6 @@ public final class Limiter {
                 items.stream().map(item -> run(() -> each.apply(item))).toList());
     }
 
-
     private void ended() {
         synchronized (this) {
             free++;

@@ -118,7 +118,8 @@ public final class Manifest {
                 node.path("mediaType").asText(""),
                 Digest.of(node.path("digest").asText("")),
                 node.path("size").asLong(-1),
-                platform(node.path("platform")), Json.elements(node.path("urls")).map(JsonNode::asText).toList());
+                platform(node.path("platform")),
+                Json.elements(node.path("urls")).map(JsonNode::asText).toList());
     }
 
     private static Optional<Platform> platform(JsonNode node) {

@@ -78,7 +78,11 @@ public final class SignedImage {
         byte[] payload =
                 Base64.getDecoder().decode(bundle.at("/dsseEnvelope/payload").asText());
         JsonNode statement = Json.readTree(payload);
-        return statement.path("predicateType").asText().equals(COSIGN_SIGNS) && Json.elements(statement.path("subject")).anyMatch(subject -> subject.path("digest").path(image.algorithm()).asText().equals(image.hex()));
+        return statement.path("predicateType").asText().equals(COSIGN_SIGNS)
+                && Json.elements(statement.path("subject")).anyMatch(subject -> subject.path("digest")
+                        .path(image.algorithm())
+                        .asText()
+                        .equals(image.hex()));
     }
 
     /** COSE is binary, and has the payload in it as the JSON text that was signed. */

@@ -7,25 +7,18 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** A blob that is read from streams, such as a file's, on threads that may block. */
-public final class StreamSource implements BlobSource {
-    private final Opener opener;
-    private final Executor executor;
-
+/**
+ * A blob that is read from streams, such as a file's, on threads that may block.
+ *
+ * @param opener called for each opening
+ * @param executor where streams are read; its threads may block
+ */
+public record StreamSource(Opener opener, Executor executor) implements BlobSource {
     /** Opens the stream anew, each time from its beginning. */
     @FunctionalInterface
     public interface Opener {
         /** Opens it. */
         InputStream open() throws IOException;
-    }
-
-    /**
-     * @param opener called for each opening
-     * @param executor where streams are read; its threads may block
-     */
-    public StreamSource(Opener opener, Executor executor) {
-        this.opener = opener;
-        this.executor = executor;
     }
 
     @Override

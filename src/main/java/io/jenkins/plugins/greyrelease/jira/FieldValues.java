@@ -1,8 +1,7 @@
 package io.jenkins.plugins.greyrelease.jira;
 
-import io.jenkins.plugins.greyrelease.runtime.Json;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,5 @@
 package io.jenkins.plugins.greyrelease.jira;
 
-import io.jenkins.plugins.greyrelease.runtime.Json;
-import java.util.Objects;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.http.HttpCaller;
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
@@ -16,10 +13,12 @@ import io.jenkins.plugins.greyrelease.jira.api.model.Issue;
 import io.jenkins.plugins.greyrelease.jira.api.model.Status;
 import io.jenkins.plugins.greyrelease.jira.api.model.StatusCategory;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -224,7 +223,8 @@ public final class Jira {
      * @return since when, by Jira's clock, the comment says so
      */
     public CompletableFuture<Instant> tell(boolean cloud, String key, String run, String page, String text) {
-        TicketLink.Said line = new TicketLink.Said(calls.scheduler().now().toString(), text); return tell(cloud, key, run, page, List.of(line));
+        TicketLink.Said line = new TicketLink.Said(calls.scheduler().now().toString(), text);
+        return tell(cloud, key, run, page, List.of(line));
     }
 
     /** As above, several lines at once, each with its time; a line that is there with this time is not told again. */
@@ -242,7 +242,7 @@ public final class Jira {
                 .map(StatusCategory::getKey)
                 .filter("done"::equals)
                 .isPresent();
-        return new Ticket(issue.getKey(), Objects.toString(status.getName(), ""), closed, pages + "/browse/" + issue.getKey());
+        return new Ticket(
+                issue.getKey(), Objects.toString(status.getName(), ""), closed, pages + "/browse/" + issue.getKey());
     }
-
 }

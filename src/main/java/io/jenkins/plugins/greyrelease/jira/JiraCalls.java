@@ -23,25 +23,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Calls of the generated client. Thread-safe; none blocks, and each fails with {@link HttpFailure}. */
-final class JiraCalls {
+/**
+ * Calls of the generated client. Thread-safe; none blocks, and each fails with {@link HttpFailure}.
+ *
+ * @param url of the server, without a slash at its end
+ */
+record JiraCalls(String url, Supplier<ServiceLogin> login, HttpCaller caller) {
     private static final ObjectMapper MAPPER = ApiClient.createDefaultObjectMapper();
-
-    private final String url;
-    private final Supplier<ServiceLogin> login;
-    private final HttpCaller caller;
 
     /** One call of the generated client. */
     @FunctionalInterface
     interface Call<T> {
         CompletableFuture<T> from(IssueApi api) throws ApiException;
-    }
-
-    /** @param url of the server, without a slash at its end */
-    JiraCalls(String url, Supplier<ServiceLogin> login, HttpCaller caller) {
-        this.url = url;
-        this.login = login;
-        this.caller = caller;
     }
 
     Scheduler scheduler() {
@@ -113,11 +106,9 @@ final class JiraCalls {
                 throw known;
             }
             // without the parser's own exception, which quotes the answer
-            throw new HttpFailure(
+            throw HttpFailure.unexpected(
                     caller.system(),
                     doing,
-                    Reason.UNEXPECTED,
-                    0,
                     "the answer is none of Jira's",
                     "is this the right address, or a proxy's page?");
         });

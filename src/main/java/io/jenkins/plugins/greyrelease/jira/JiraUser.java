@@ -1,8 +1,7 @@
 package io.jenkins.plugins.greyrelease.jira;
 
-import java.util.Objects;
-
 import io.jenkins.plugins.greyrelease.jira.api.model.User;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -20,7 +19,7 @@ public record JiraUser(String id, String name, String email, String shown) {
         String id = Optional.ofNullable(known.getAccountId())
                 .or(() -> Optional.ofNullable(known.getKey()))
                 .orElse(name);
-        return new JiraUser(id, name, Objects.toString(known.getEmailAddress(), ""), Objects.toString(known.getDisplayName(), ""));
+        return new JiraUser(
+                id, name, Objects.toString(known.getEmailAddress(), ""), Objects.toString(known.getDisplayName(), ""));
     }
-
 }

@@ -1,8 +1,7 @@
 package io.jenkins.plugins.greyrelease.jira;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

@@ -14,22 +14,13 @@ import java.util.concurrent.CompletableFuture;
  * Writes the one comment of a run: reads it, adds a line, writes it again.
  *
  * <p>Not to be done twice at once for one run and ticket, or one of two lines gets lost; see {@link KeyedMutex}.
+ *
+ * @param shown whether customers of a service desk may read them; other projects have none
  */
-final class RunComments {
+record RunComments(JiraCalls calls, boolean cloud, boolean shown) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'").withZone(ZoneOffset.UTC);
     private static final int PAGE = 100;
-
-    private final JiraCalls calls;
-    private final boolean cloud;
-    private final boolean shown;
-
-    /** @param shown whether customers of a service desk may read them; other projects have none */
-    RunComments(JiraCalls calls, boolean cloud, boolean shown) {
-        this.calls = calls;
-        this.cloud = cloud;
-        this.shown = shown;
-    }
 
     /** @return since when, by Jira's clock, the comment says so */
     CompletableFuture<Instant> tell(String key, String run, String page, List<TicketLink.Said> lines) {

@@ -45,74 +45,52 @@ import java.util.stream.Stream;
 public record Kind<T extends HasMetadata>(
         Class<T> type, String group, String version, String kind, String plural, boolean namespaced) {
 
-    public static final Kind<Deployment> DEPLOYMENT =
-            new Kind<>(Deployment.class, "apps", "v1", "Deployment", "deployments", true);
-    public static final Kind<ReplicaSet> REPLICA_SET =
-            new Kind<>(ReplicaSet.class, "apps", "v1", "ReplicaSet", "replicasets", true);
-    public static final Kind<StatefulSet> STATEFUL_SET =
-            new Kind<>(StatefulSet.class, "apps", "v1", "StatefulSet", "statefulsets", true);
-    public static final Kind<DaemonSet> DAEMON_SET =
-            new Kind<>(DaemonSet.class, "apps", "v1", "DaemonSet", "daemonsets", true);
-    public static final Kind<Pod> POD = new Kind<>(Pod.class, "", "v1", "Pod", "pods", true);
-    public static final Kind<Job> JOB = new Kind<>(Job.class, "batch", "v1", "Job", "jobs", true);
-    public static final Kind<CronJob> CRON_JOB = new Kind<>(CronJob.class, "batch", "v1", "CronJob", "cronjobs", true);
+    public static final Kind<Deployment> DEPLOYMENT = namespaced(Deployment.class, "apps", "v1", "deployments");
+    public static final Kind<ReplicaSet> REPLICA_SET = namespaced(ReplicaSet.class, "apps", "v1", "replicasets");
+    public static final Kind<StatefulSet> STATEFUL_SET = namespaced(StatefulSet.class, "apps", "v1", "statefulsets");
+    public static final Kind<DaemonSet> DAEMON_SET = namespaced(DaemonSet.class, "apps", "v1", "daemonsets");
+    public static final Kind<Pod> POD = namespaced(Pod.class, "", "v1", "pods");
+    public static final Kind<Job> JOB = namespaced(Job.class, "batch", "v1", "jobs");
+    public static final Kind<CronJob> CRON_JOB = namespaced(CronJob.class, "batch", "v1", "cronjobs");
     public static final Kind<StorageClass> STORAGE_CLASS =
-            new Kind<>(StorageClass.class, "storage.k8s.io", "v1", "StorageClass", "storageclasses", false);
-    public static final Kind<Event> EVENT = new Kind<>(Event.class, "", "v1", "Event", "events", true);
-    public static final Kind<Secret> SECRET = new Kind<>(Secret.class, "", "v1", "Secret", "secrets", true);
+            clusterWide(StorageClass.class, "storage.k8s.io", "v1", "storageclasses");
+    public static final Kind<Event> EVENT = namespaced(Event.class, "", "v1", "events");
+    public static final Kind<Secret> SECRET = namespaced(Secret.class, "", "v1", "secrets");
     public static final Kind<PersistentVolumeClaim> PVC =
-            new Kind<>(PersistentVolumeClaim.class, "", "v1", "PersistentVolumeClaim", "persistentvolumeclaims", true);
+            namespaced(PersistentVolumeClaim.class, "", "v1", "persistentvolumeclaims");
     public static final Kind<ServiceAccount> SERVICE_ACCOUNT =
-            new Kind<>(ServiceAccount.class, "", "v1", "ServiceAccount", "serviceaccounts", true);
+            namespaced(ServiceAccount.class, "", "v1", "serviceaccounts");
     public static final Kind<PriorityClass> PRIORITY_CLASS =
-            new Kind<>(PriorityClass.class, "scheduling.k8s.io", "v1", "PriorityClass", "priorityclasses", false);
-    public static final Kind<Node> NODE = new Kind<>(Node.class, "", "v1", "Node", "nodes", false);
-    public static final Kind<Service> SERVICE = new Kind<>(Service.class, "", "v1", "Service", "services", true);
-    public static final Kind<ConfigMap> CONFIG_MAP =
-            new Kind<>(ConfigMap.class, "", "v1", "ConfigMap", "configmaps", true);
+            clusterWide(PriorityClass.class, "scheduling.k8s.io", "v1", "priorityclasses");
+    public static final Kind<Node> NODE = clusterWide(Node.class, "", "v1", "nodes");
+    public static final Kind<Service> SERVICE = namespaced(Service.class, "", "v1", "services");
+    public static final Kind<ConfigMap> CONFIG_MAP = namespaced(ConfigMap.class, "", "v1", "configmaps");
     public static final Kind<ResourceQuota> RESOURCE_QUOTA =
-            new Kind<>(ResourceQuota.class, "", "v1", "ResourceQuota", "resourcequotas", true);
-    public static final Kind<LimitRange> LIMIT_RANGE =
-            new Kind<>(LimitRange.class, "", "v1", "LimitRange", "limitranges", true);
+            namespaced(ResourceQuota.class, "", "v1", "resourcequotas");
+    public static final Kind<LimitRange> LIMIT_RANGE = namespaced(LimitRange.class, "", "v1", "limitranges");
     public static final Kind<EndpointSlice> ENDPOINT_SLICE =
-            new Kind<>(EndpointSlice.class, "discovery.k8s.io", "v1", "EndpointSlice", "endpointslices", true);
-    public static final Kind<HorizontalPodAutoscaler> HPA = new Kind<>(
-            HorizontalPodAutoscaler.class,
-            "autoscaling",
-            "v2",
-            "HorizontalPodAutoscaler",
-            "horizontalpodautoscalers",
-            true);
+            namespaced(EndpointSlice.class, "discovery.k8s.io", "v1", "endpointslices");
+    public static final Kind<HorizontalPodAutoscaler> HPA =
+            namespaced(HorizontalPodAutoscaler.class, "autoscaling", "v2", "horizontalpodautoscalers");
     public static final Kind<PodDisruptionBudget> PDB =
-            new Kind<>(PodDisruptionBudget.class, "policy", "v1", "PodDisruptionBudget", "poddisruptionbudgets", true);
+            namespaced(PodDisruptionBudget.class, "policy", "v1", "poddisruptionbudgets");
     public static final Kind<NetworkPolicy> NETWORK_POLICY =
-            new Kind<>(NetworkPolicy.class, "networking.k8s.io", "v1", "NetworkPolicy", "networkpolicies", true);
-    public static final Kind<Lease> LEASE =
-            new Kind<>(Lease.class, "coordination.k8s.io", "v1", "Lease", "leases", true);
-    public static final Kind<SelfSubjectAccessReview> SELF_SUBJECT_ACCESS_REVIEW = new Kind<>(
-            SelfSubjectAccessReview.class,
-            "authorization.k8s.io",
-            "v1",
-            "SelfSubjectAccessReview",
-            "selfsubjectaccessreviews",
-            false);
+            namespaced(NetworkPolicy.class, "networking.k8s.io", "v1", "networkpolicies");
+    public static final Kind<Lease> LEASE = namespaced(Lease.class, "coordination.k8s.io", "v1", "leases");
+    public static final Kind<SelfSubjectAccessReview> SELF_SUBJECT_ACCESS_REVIEW =
+            clusterWide(SelfSubjectAccessReview.class, "authorization.k8s.io", "v1", "selfsubjectaccessreviews");
     /** What pods use; served only where a metrics server is installed. */
     public static final Kind<GenericKubernetesResource> POD_METRICS =
-            new Kind<>(GenericKubernetesResource.class, "metrics.k8s.io", "v1beta1", "PodMetrics", "pods", true);
+            custom("metrics.k8s.io", "v1beta1", "PodMetrics", "pods");
 
-    public static final Kind<SelfSubjectRulesReview> SELF_SUBJECT_RULES_REVIEW = new Kind<>(
-            SelfSubjectRulesReview.class,
-            "authorization.k8s.io",
-            "v1",
-            "SelfSubjectRulesReview",
-            "selfsubjectrulesreviews",
-            false);
+    public static final Kind<SelfSubjectRulesReview> SELF_SUBJECT_RULES_REVIEW =
+            clusterWide(SelfSubjectRulesReview.class, "authorization.k8s.io", "v1", "selfsubjectrulesreviews");
     /** Who we are; not served before Kubernetes 1.28. */
-    public static final Kind<SelfSubjectReview> SELF_SUBJECT_REVIEW = new Kind<>(
-            SelfSubjectReview.class, "authentication.k8s.io", "v1", "SelfSubjectReview", "selfsubjectreviews", false);
+    public static final Kind<SelfSubjectReview> SELF_SUBJECT_REVIEW =
+            clusterWide(SelfSubjectReview.class, "authentication.k8s.io", "v1", "selfsubjectreviews");
     /** KEDA's autoscaler; served only where KEDA is installed. */
     public static final Kind<GenericKubernetesResource> SCALED_OBJECT =
-            new Kind<>(GenericKubernetesResource.class, "keda.sh", "v1alpha1", "ScaledObject", "scaledobjects", true);
+            custom("keda.sh", "v1alpha1", "ScaledObject", "scaledobjects");
     /** Routes of the Gateway API; served only where that is installed. */
     public static final Kind<GenericKubernetesResource> HTTP_ROUTE = route("HTTPRoute", "httproutes");
 
@@ -120,10 +98,10 @@ public record Kind<T extends HasMetadata>(
 
     /** Kinds that can lead to a Service and that a release cannot divide. Preflight names them in a rejection. */
     public static final Kind<GenericKubernetesResource> INGRESS =
-            new Kind<>(GenericKubernetesResource.class, "networking.k8s.io", "v1", "Ingress", "ingresses", true);
+            custom("networking.k8s.io", "v1", "Ingress", "ingresses");
 
-    public static final Kind<GenericKubernetesResource> TCP_ROUTE = new Kind<>(
-            GenericKubernetesResource.class, "gateway.networking.k8s.io", "v1alpha2", "TCPRoute", "tcproutes", true);
+    public static final Kind<GenericKubernetesResource> TCP_ROUTE =
+            custom("gateway.networking.k8s.io", "v1alpha2", "TCPRoute", "tcproutes");
     public static final Kind<GenericKubernetesResource> TLS_ROUTE = route("TLSRoute", "tlsroutes");
 
     /** What receives the requests for routes, and what it is an implementation of. */
@@ -138,33 +116,36 @@ public record Kind<T extends HasMetadata>(
             false);
 
     /** Routes of Istio, as versions from 1.22 on serve them; served only where it is installed. */
-    public static final Kind<GenericKubernetesResource> VIRTUAL_SERVICE = new Kind<>(
-            GenericKubernetesResource.class, "networking.istio.io", "v1", "VirtualService", "virtualservices", true);
+    public static final Kind<GenericKubernetesResource> VIRTUAL_SERVICE =
+            custom("networking.istio.io", "v1", "VirtualService", "virtualservices");
+
+    private static <T extends HasMetadata> Kind<T> namespaced(
+            Class<T> type, String group, String version, String plural) {
+        return new Kind<>(type, group, version, type.getSimpleName(), plural, true);
+    }
+
+    private static <T extends HasMetadata> Kind<T> clusterWide(
+            Class<T> type, String group, String version, String plural) {
+        return new Kind<>(type, group, version, type.getSimpleName(), plural, false);
+    }
+
+    static Kind<GenericKubernetesResource> custom(String group, String version, String kind, String plural) {
+        return new Kind<>(GenericKubernetesResource.class, group, version, kind, plural, true);
+    }
 
     private static Kind<GenericKubernetesResource> route(String kind, String plural) {
-        return new Kind<>(GenericKubernetesResource.class, "gateway.networking.k8s.io", "v1", kind, plural, true);
+        return custom("gateway.networking.k8s.io", "v1", kind, plural);
     }
 
     /** The vertical autoscaler; served only where it is installed. */
-    public static final Kind<GenericKubernetesResource> VPA = new Kind<>(
-            GenericKubernetesResource.class,
-            "autoscaling.k8s.io",
-            "v1",
-            "VerticalPodAutoscaler",
-            "verticalpodautoscalers",
-            true);
+    public static final Kind<GenericKubernetesResource> VPA =
+            custom("autoscaling.k8s.io", "v1", "VerticalPodAutoscaler", "verticalpodautoscalers");
     /** Istio's subsets; served only where Istio is installed. */
-    public static final Kind<GenericKubernetesResource> DESTINATION_RULE = new Kind<>(
-            GenericKubernetesResource.class, "networking.istio.io", "v1", "DestinationRule", "destinationrules", true);
+    public static final Kind<GenericKubernetesResource> DESTINATION_RULE =
+            custom("networking.istio.io", "v1", "DestinationRule", "destinationrules");
     /** All versions of {@link #DESTINATION_RULE}, newest first. Part of the public API. */
     public static final List<Kind<GenericKubernetesResource>> DESTINATION_RULES = Stream.of("v1", "v1beta1", "v1alpha3")
-            .map(version -> new Kind<>(
-                    GenericKubernetesResource.class,
-                    "networking.istio.io",
-                    version,
-                    "DestinationRule",
-                    "destinationrules",
-                    true))
+            .map(version -> custom("networking.istio.io", version, "DestinationRule", "destinationrules"))
             .toList();
 
     /** The groups that are compiled into every API server. */

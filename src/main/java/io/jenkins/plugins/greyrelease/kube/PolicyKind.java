@@ -63,7 +63,7 @@ public enum PolicyKind {
     PolicyKind(Target target, String group, String kind, String plural, String... versions) {
         this.target = target;
         this.versions = Arrays.stream(versions)
-                .map(version -> new Kind<>(GenericKubernetesResource.class, group, version, kind, plural, true))
+                .map(version -> Kind.custom(group, version, kind, plural))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import edu.umd.cs.findbugs.annotations.CheckForNull;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -205,13 +206,7 @@ public final class StrategicMerge {
     private static void deleteFrom(ObjectNode target, String name, JsonNode values) {
         if (target.get(name) instanceof ArrayNode list) {
             List<JsonNode> left = elements(list);
-            left.removeIf(each -> {
-                boolean gone = false;
-                for (JsonNode value : values) {
-                    gone |= same(each, value);
-                }
-                return gone;
-            });
+            left.removeIf(each -> Json.elements(values).anyMatch(value -> same(each, value)));
             target.set(name, array(left));
         }
     }

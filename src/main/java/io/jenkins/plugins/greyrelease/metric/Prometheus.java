@@ -1,11 +1,9 @@
 package io.jenkins.plugins.greyrelease.metric;
 
-import io.jenkins.plugins.greyrelease.runtime.Json;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
-import io.jenkins.plugins.greyrelease.http.HttpFailure.Reason;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -19,7 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** A Prometheus server, or another one that answers its HTTP API. Thread-safe; no call blocks. */
-public final class Prometheus {
+public record Prometheus(MetricServer server) {
     /** Servers give up after two minutes themselves, if nobody has set another time, and say why. */
     private static final Duration LONGEST = Duration.ofSeconds(130);
 
@@ -28,12 +26,6 @@ public final class Prometheus {
      * stores. Prometheus ignores both parameters.
      */
     private static final String COMPLETE = "&partial_response=false&deny_partial_response=1";
-
-    private final MetricServer server;
-
-    public Prometheus(MetricServer server) {
-        this.server = server;
-    }
 
     /**
      * One series of an answer.
@@ -108,12 +100,15 @@ public final class Prometheus {
     private JsonNode data(String doing, HttpAnswer answer, String... types) {
         JsonNode response = answer.json();
         if (response.path("isPartial").asBoolean()) {
-            throw unexpected(doing, "the response is partial",
-                    "check the server's storage nodes");
+            throw unexpected(doing, "the response is partial", "check the server's storage nodes");
         }
         JsonNode data = response.path("data");
-        String type = data.path("resultType").asText(); if (!List.of(types).contains(type)) {
-            throw unexpected(doing, "the answer is no " + String.join(" or ", types) + " but '" + type + "'", "check address and query");
+        String type = data.path("resultType").asText();
+        if (!List.of(types).contains(type)) {
+            throw unexpected(
+                    doing,
+                    "the answer is no " + String.join(" or ", types) + " but '" + type + "'",
+                    "check address and query");
         }
         return data;
     }
@@ -153,6 +148,6 @@ public final class Prometheus {
     }
 
     private HttpFailure unexpected(String doing, String what, String advice) {
-        return new HttpFailure(server.caller().system(), doing, Reason.UNEXPECTED, 0, what, advice);
+        return HttpFailure.unexpected(server.caller().system(), doing, what, advice);
     }
 }

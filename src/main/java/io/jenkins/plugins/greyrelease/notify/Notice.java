@@ -1,11 +1,10 @@
 package io.jenkins.plugins.greyrelease.notify;
 
-import java.util.stream.Stream;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Something that happened in a run. Immutable.

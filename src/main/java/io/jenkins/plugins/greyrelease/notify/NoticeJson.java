@@ -16,7 +16,7 @@ public final class NoticeJson {
 
     /** The body, in UTF-8; the same bytes for the same notice. */
     public static byte[] body(Notice notice) {
-        
+
         ObjectNode tree = Json.createObjectNode();
         tree.put("version", VERSION);
         tree.put("id", notice.id());

@@ -19,7 +19,11 @@ public final class Hashes {
     }
 
     public static MessageDigest digest(String algorithm) {
-        try { return MessageDigest.getInstance(algorithm); } catch (GeneralSecurityException e) { throw new IllegalStateException("this Java runtime has no " + algorithm, e); }
+        try {
+            return MessageDigest.getInstance(algorithm);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java runtime has no " + algorithm, e);
+        }
     }
 
     /** HMAC-SHA256 (RFC 2104) of these bytes, one after the other, with a secret in UTF-8; 32 bytes. */

@@ -1,10 +1,5 @@
 package io.jenkins.plugins.greyrelease.runtime;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +9,10 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * The methods of one shared {@link ObjectMapper} with Jackson's default settings. The mapper is private, because
@@ -94,7 +93,8 @@ public final class Json {
     /** The fields of an object with their values as text, in the order of the object. */
     public static Map<String, String> textFields(JsonNode object) {
         Map<String, String> fields = new LinkedHashMap<>();
-        object.properties().forEach(each -> fields.put(each.getKey(), each.getValue().asText()));
+        object.properties()
+                .forEach(each -> fields.put(each.getKey(), each.getValue().asText()));
         return fields;
     }
 }

@@ -1,12 +1,11 @@
 package io.jenkins.plugins.greyrelease.sonar;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.http.HttpCaller;
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.http.HttpFailure.Reason;
 import io.jenkins.plugins.greyrelease.http.RetryingClient;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.net.URI;
@@ -111,7 +110,10 @@ public final class Sonar {
 
     /** When a task's report was sent; empty: the server does not know the task, since it forgets old ones. */
     public CompletableFuture<Optional<Instant>> sentAt(String task) {
-        return Futures.recover(task(task).thenApply(Sonar::sent), cause -> cause instanceof HttpFailure http && http.status() == 404, Optional.empty());
+        return Futures.recover(
+                task(task).thenApply(Sonar::sent),
+                cause -> cause instanceof HttpFailure http && http.status() == 404,
+                Optional.empty());
     }
 
     private static Optional<Instant> sent(Ce.Task task) {

@@ -20,20 +20,10 @@ import org.sonarqube.ws.client.WsResponse;
  * more to have it read.
  *
  * @param <T> what the answer is read as
+ * @param url of the server, without a slash at its end
+ * @param call a single call of one of the client's services
  */
-final class SonarRequest<T> {
-    private final String url;
-    private final Function<WsConnector, T> call;
-
-    /**
-     * @param url of the server, without a slash at its end
-     * @param call a single call of one of the client's services
-     */
-    SonarRequest(String url, Function<WsConnector, T> call) {
-        this.url = url;
-        this.call = call;
-    }
-
+record SonarRequest<T>(String url, Function<WsConnector, T> call) {
     /** What the client sends. */
     WsRequest request() {
         try {
@@ -84,13 +74,7 @@ final class SonarRequest<T> {
     }
 
     /** An answer as the client's own connector would hand it over. */
-    private static final class Response implements WsResponse {
-        private final HttpAnswer reply;
-
-        Response(HttpAnswer reply) {
-            this.reply = reply;
-        }
-
+    private record Response(HttpAnswer reply) implements WsResponse {
         @Override
         public String requestUrl() {
             return reply.uri().toString();

@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Reads a document as Kubernetes' own decoder reads it into the types of the API, which knows no conversion: a text is
  * no number, and a number no text. What comes out is a tree that fits the model class.
  */
-public final class ModelReader {
+public record ModelReader(Findings findings) {
     private static final JsonMapper MAPPER = new JsonMapper();
     private static final Map<JavaType, Map<String, JavaType>> FIELDS = new ConcurrentHashMap<>();
 
@@ -50,12 +50,6 @@ public final class ModelReader {
 
         /** A key that is there a second time; the last one counts. */
         void twice(YamlNode at, String path);
-    }
-
-    private final Findings findings;
-
-    public ModelReader(Findings findings) {
-        this.findings = findings;
     }
 
     /** A tree of maps, lists and scalars, in which fields that the type does not have are kept. */

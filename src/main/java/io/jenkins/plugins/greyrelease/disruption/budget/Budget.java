@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatus;
 import io.jenkins.plugins.greyrelease.kube.Selector;
+import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.Map;
 import java.util.Optional;
 
@@ -83,8 +84,7 @@ public record Budget(PodDisruptionBudget object) {
 
     /** Whether a run of ours made it: only such a one is ever changed. */
     public boolean isOurs() {
-        Map<String, String> labels = object.getMetadata().getLabels();
-        return labels != null && OURS.equals(labels.get(MANAGED_BY));
+        return OURS.equals(Workloads.label(object, MANAGED_BY));
     }
 
     /** Whether pods that are not ready may always go, whatever the others do. */

@@ -6,32 +6,21 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 public sealed interface BudgetRepair {
 
     /** The budget's name. */
-    String name();
+    default String name() {
+        return budget().getMetadata().getName();
+    }
+
+    PodDisruptionBudget budget();
 
     /** What is done and why, such as {@code made for deployment/cart}. */
     String words();
 
     /** One that is missing. */
-    record Create(PodDisruptionBudget budget, String words) implements BudgetRepair {
-        @Override
-        public String name() {
-            return budget.getMetadata().getName();
-        }
-    }
+    record Create(PodDisruptionBudget budget, String words) implements BudgetRepair {}
 
     /** Another content, under the resourceVersion that was seen. */
-    record Change(PodDisruptionBudget seen, PodDisruptionBudget budget, String words) implements BudgetRepair {
-        @Override
-        public String name() {
-            return budget.getMetadata().getName();
-        }
-    }
+    record Change(PodDisruptionBudget seen, PodDisruptionBudget budget, String words) implements BudgetRepair {}
 
     /** One that is not wanted any more, by the UID that was seen. */
-    record Remove(PodDisruptionBudget budget, String words) implements BudgetRepair {
-        @Override
-        public String name() {
-            return budget.getMetadata().getName();
-        }
-    }
+    record Remove(PodDisruptionBudget budget, String words) implements BudgetRepair {}
 }

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.disruption.budget;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.disruption.budget.BudgetFinding.Flaw;
+import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,7 +26,7 @@ final class BudgetRules {
                         ? app.scaledTo(objects.minimums().get(app.name()))
                         : app)
                 .toList();
-        this.pods = objects.pods().stream().filter(BudgetRules::lives).toList();
+        this.pods = objects.pods().stream().filter(PodState::active).toList();
         this.only = only;
     }
 
@@ -37,13 +38,6 @@ final class BudgetRules {
         rules.findings.sort(Comparator.comparing(
                 finding -> finding.flaw() == Flaw.BLOCKING ? 0 : finding.flaw() == Flaw.MISSING ? 1 : 2));
         return rules.findings;
-    }
-
-    private static boolean lives(Pod pod) {
-        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
-        return pod.getMetadata().getDeletionTimestamp() == null
-                && !"Succeeded".equals(phase)
-                && !"Failed".equals(phase);
     }
 
     private boolean isMeant(GuardedApp app) {

@@ -50,17 +50,17 @@ record GuardedApp(
                         false,
                         each.getSpec().getSelector(),
                         labels(each.getSpec().getTemplate()),
-                        number(each.getSpec().getReplicas()),
-                        number(each.getSpec().getReplicas()))));
+                        Workloads.replicas(each),
+                        Workloads.replicas(each))));
         return apps;
     }
 
     private static GuardedApp of(Deployment own, List<Deployment> all) {
         int canaries = all.stream()
                 .filter(each -> ownersOf(each, List.of(own)).isPresent())
-                .mapToInt(each -> number(each.getSpec().getReplicas()))
+                .mapToInt(each -> Workloads.replicas(each))
                 .sum();
-        int replicas = number(own.getSpec().getReplicas()) + canaries;
+        int replicas = Workloads.replicas(own) + canaries;
         return new GuardedApp(
                 own, true, own.getSpec().getSelector(), labels(own.getSpec().getTemplate()), replicas, replicas);
     }
@@ -89,10 +89,6 @@ record GuardedApp(
         return Optional.ofNullable(template.getMetadata())
                 .map(ObjectMeta::getLabels)
                 .orElse(Map.of());
-    }
-
-    private static int number(Integer replicas) {
-        return replicas == null ? 1 : replicas;
     }
 
     /**

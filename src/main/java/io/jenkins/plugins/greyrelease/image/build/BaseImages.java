@@ -1,13 +1,12 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.Limiter;
 import io.jenkins.plugins.greyrelease.image.Manifest;
 import io.jenkins.plugins.greyrelease.image.Registry;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashSet;
@@ -113,8 +112,10 @@ public final class BaseImages {
     /** Empty: the tag is gone meanwhile. */
     private static CompletableFuture<Optional<Version>> version(Registry registry, String repository, String tag) {
         boolean released = tag.equals(RELEASED);
-CompletableFuture<Optional<Version>> found = registry.manifest(repository, tag).thenApply(manifest -> Optional.of(new Version(manifest.digest(), released ? List.of() : List.of(tag), released, created(manifest))));
-return Futures.recover(found, cause -> HttpFailure.is(cause, HttpFailure.Reason.NOT_FOUND), Optional.empty());
+        CompletableFuture<Optional<Version>> found = registry.manifest(repository, tag)
+                .thenApply(manifest -> Optional.of(new Version(
+                        manifest.digest(), released ? List.of() : List.of(tag), released, created(manifest))));
+        return Futures.recover(found, cause -> HttpFailure.is(cause, HttpFailure.Reason.NOT_FOUND), Optional.empty());
     }
 
     private static Instant created(Manifest manifest) {

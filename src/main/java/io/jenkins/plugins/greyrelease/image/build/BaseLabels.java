@@ -85,7 +85,9 @@ public record BaseLabels(Digest image, Optional<Digest> base, Optional<String> n
     }
 
     private static Map<String, String> labels(byte[] config) {
-        try { return Json.textFields(Json.readTree(config).at("/config/Labels")); } catch (IOException e) {
+        try {
+            return Json.textFields(Json.readTree(config).at("/config/Labels"));
+        } catch (IOException e) {
             throw new BuildFailure("the configuration of the image is no JSON: " + e.getMessage());
         }
     }

@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.image.FileTrees;
 import io.jenkins.plugins.greyrelease.image.Platform;
 import io.jenkins.plugins.greyrelease.image.layer.BaseFiles;
@@ -9,6 +7,7 @@ import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
 import io.jenkins.plugins.greyrelease.image.layer.LayerOrder.Part;
 import io.jenkins.plugins.greyrelease.image.layer.MadeLayers;
 import io.jenkins.plugins.greyrelease.image.tree.FileTree;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +22,10 @@ record BaseTrees(BaseImage base, Map<Platform, FileTree> trees) {
     /** Reads them; fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure}. */
     static CompletableFuture<BaseTrees> read(BuildContext bench, BaseImage base) {
         Map<Platform, FileTree> trees = new LinkedHashMap<>();
-        return Futures.inOrder(base.parts().keySet(), platform -> tree(bench.trees(), base, base.parts().get(platform)).thenAccept(tree -> trees.put(platform, tree))).thenApply(done -> new BaseTrees(base, trees));
+        return Futures.inOrder(base.parts().keySet(), platform -> tree(
+                                bench.trees(), base, base.parts().get(platform))
+                        .thenAccept(tree -> trees.put(platform, tree)))
+                .thenApply(done -> new BaseTrees(base, trees));
     }
 
     private static CompletableFuture<FileTree> tree(FileTrees trees, BaseImage base, BaseImage.Part part) {

@@ -1,11 +1,10 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.image.FileTrees;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -41,6 +40,7 @@ public record BuildContext(
     /** Makes layers, does something with them, and deletes them whatever comes of it. */
     public <T> CompletableFuture<T> withLayers(LayerOrder order, Function<Layers, CompletableFuture<T>> work) {
         halt.check();
-        return layers.apply(order).thenCompose(made -> Futures.attempt(() -> work.apply(made)).whenComplete((result, failure) -> made.close()));
+        return layers.apply(order).thenCompose(made -> Futures.attempt(() -> work.apply(made))
+                .whenComplete((result, failure) -> made.close()));
     }
 }

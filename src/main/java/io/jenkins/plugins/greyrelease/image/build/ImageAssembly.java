@@ -127,7 +127,6 @@ final class ImageAssembly {
         return list;
     }
 
-
     /**
      * The manifest of an image for one platform.
      *
@@ -180,5 +179,4 @@ final class ImageAssembly {
                 .put("digest", descriptor.digest().toString())
                 .put("size", descriptor.size());
     }
-
 }

@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.image.BlobSource;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
@@ -12,6 +10,7 @@ import io.jenkins.plugins.greyrelease.image.Platform;
 import io.jenkins.plugins.greyrelease.image.Registry;
 import io.jenkins.plugins.greyrelease.image.layer.LayerFile;
 import io.jenkins.plugins.greyrelease.image.layer.Layers;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -25,7 +25,8 @@ public record ImageDestination(Registry registry, String host, String prefix) {
             return registries.all().stream()
                     .filter(each -> each.spec().upstream().isEmpty())
                     .findFirst()
-                    .map(member -> new ImageDestination(member.registry(), member.spec().host(), ""))
+                    .map(member -> new ImageDestination(
+                            member.registry(), member.spec().host(), ""))
                     .orElseThrow(() -> new BuildFailure("registry: none is configured; add the registry to the fleet"
                             + " (registries: in fleet.yaml, Grey Release on Jenkins' system page)"));
         }

@@ -1,13 +1,12 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
-import io.jenkins.plugins.greyrelease.image.StreamSource;
-import java.io.ByteArrayInputStream;
-
 import io.jenkins.plugins.greyrelease.image.BlobReader;
 import io.jenkins.plugins.greyrelease.image.BlobSource;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.Registry;
+import io.jenkins.plugins.greyrelease.image.StreamSource;
+import java.io.ByteArrayInputStream;
 import java.util.concurrent.CompletableFuture;
 
 /** Blobs that are small enough for memory: configurations of images, contexts of builds. */
@@ -54,5 +53,4 @@ public final class JsonBytes {
             return bytes;
         });
     }
-
 }

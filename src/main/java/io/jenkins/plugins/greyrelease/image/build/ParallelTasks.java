@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
 import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

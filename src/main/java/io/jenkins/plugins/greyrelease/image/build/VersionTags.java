@@ -1,10 +1,9 @@
 package io.jenkins.plugins.greyrelease.image.build;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.Manifest;
 import io.jenkins.plugins.greyrelease.image.Registry;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,12 +12,10 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Sets the tags of an image that is in its repository: the tag of a version never changes its image, others are moved.
  * After each the registry is asked what it stands for.
+ *
+ * @param repository where the image is
  */
-public final class VersionTags {
-    private final BuildContext bench;
-    private final Registry registry;
-    private final String repository;
-
+public record VersionTags(BuildContext bench, Registry registry, String repository) {
     /**
      * A tag that an image gets.
      *
@@ -34,13 +31,6 @@ public final class VersionTags {
             }
             return tags;
         }
-    }
-
-    /** @param repository where the image is */
-    public VersionTags(BuildContext bench, Registry registry, String repository) {
-        this.bench = bench;
-        this.registry = registry;
-        this.repository = repository;
     }
 
     /**

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -41,16 +40,12 @@ public record Commit(
      */
     static Commit of(String id, String text) throws IOException {
         String header = header(text);
-        List<String> parents = new ArrayList<>();
-        Matcher parent = PARENT.matcher(header);
-        while (parent.find()) {
-            parents.add(parent.group(1));
-        }
-        List<CommitAuthor> others = new ArrayList<>();
-        Matcher other = OTHER.matcher(text.substring(header.length()));
-        while (other.find()) {
-            others.add(new CommitAuthor(other.group(1), other.group(2)));
-        }
+        List<String> parents =
+                PARENT.matcher(header).results().map(each -> each.group(1)).toList();
+        List<CommitAuthor> others = OTHER.matcher(text.substring(header.length()))
+                .results()
+                .map(each -> new CommitAuthor(each.group(1), each.group(2)))
+                .toList();
         return new Commit(id, parents, person("author", header), person("committer", header), others);
     }
 

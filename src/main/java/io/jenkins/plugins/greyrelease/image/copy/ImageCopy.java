@@ -1,12 +1,11 @@
 package io.jenkins.plugins.greyrelease.image.copy;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.image.BlobSource;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Limiter;
 import io.jenkins.plugins.greyrelease.image.Manifest;
 import io.jenkins.plugins.greyrelease.image.Registry;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,22 +22,11 @@ import java.util.function.Consumer;
  * goes on when it is run again.
  *
  * <p>In memory are at most some 12 MiB for each blob under way. Thread-safe.
+ *
+ * @param blobsAtOnce how many blobs are sent at the same time, 1 or more
  */
-public final class ImageCopy {
+public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blobsAtOnce) {
     private static final int LOOKS = 8;
-
-    private final Registry from;
-    private final Registry to;
-    private final Scheduler scheduler;
-    private final int blobsAtOnce;
-
-    /** @param blobsAtOnce how many blobs are sent at the same time, 1 or more */
-    public ImageCopy(Registry from, Registry to, Scheduler scheduler, int blobsAtOnce) {
-        this.from = from;
-        this.to = to;
-        this.scheduler = scheduler;
-        this.blobsAtOnce = blobsAtOnce;
-    }
 
     /**
      * Copies.
@@ -136,13 +124,16 @@ public final class ImageCopy {
 
         /** Whether it was mounted; otherwise it was sent. */
         private CompletableFuture<Boolean> bring(Descriptor blob) {
-            return Futures.any(mounts, mount -> to.mount(repository, blob.digest(), mount)).thenCompose(done -> { if (done) {
-                    total.addAndGet(-blob.size());
-                    return CompletableFuture.completedFuture(true);
-                }
-                BlobSource source = from.blob(repository, blob.digest());
-                return to.upload(repository, blob, source, this::arrived).thenApply(sent -> false);
-            });
+            return Futures.any(mounts, mount -> to.mount(repository, blob.digest(), mount))
+                    .thenCompose(done -> {
+                        if (done) {
+                            total.addAndGet(-blob.size());
+                            return CompletableFuture.completedFuture(true);
+                        }
+                        BlobSource source = from.blob(repository, blob.digest());
+                        return to.upload(repository, blob, source, this::arrived)
+                                .thenApply(sent -> false);
+                    });
         }
 
         private void arrived(long bytes) {

@@ -68,7 +68,8 @@ record ImageTree(List<Manifest> manifests) {
     private static CompletableFuture<ImageTree> child(
             Registry registry, String repository, Manifest root, Descriptor child) {
         return read(registry, repository, child.digest().toString()).exceptionally(failure -> {
-            throw new CompletionException(HttpFailure.is(failure, Reason.NOT_FOUND) ? missing(registry, repository, root, child) : failure);
+            throw new CompletionException(
+                    HttpFailure.is(failure, Reason.NOT_FOUND) ? missing(registry, repository, root, child) : failure);
         });
     }
 

@@ -1,13 +1,12 @@
 package io.jenkins.plugins.greyrelease.image.copy;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.Referrer;
 import io.jenkins.plugins.greyrelease.image.Registry;
 import io.jenkins.plugins.greyrelease.image.SignedImage;
 import io.jenkins.plugins.greyrelease.image.VerifiedBody;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -35,12 +34,16 @@ public final class SignatureSearch {
         return registry.referrers(repository, image).thenCompose(found -> Futures.any(found, search::signs));
     }
 
-    private CompletableFuture<Boolean> signs(Referrer candidate) { return registry.manifest(repository, candidate.descriptor().digest().toString()).thenCompose(manifest -> Futures.any(manifest.blobs(), this::signs)); }
+    private CompletableFuture<Boolean> signs(Referrer candidate) {
+        return registry.manifest(repository, candidate.descriptor().digest().toString())
+                .thenCompose(manifest -> Futures.any(manifest.blobs(), this::signs));
+    }
 
     private CompletableFuture<Boolean> signs(Descriptor layer) {
-        if (!SignedImage.known(layer.mediaType()) || layer.size() > LONGEST) { return CompletableFuture.completedFuture(false); }
-        return read(layer)
-                .thenApply(bytes -> SignedImage.is(image, layer.mediaType(), bytes));
+        if (!SignedImage.known(layer.mediaType()) || layer.size() > LONGEST) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return read(layer).thenApply(bytes -> SignedImage.is(image, layer.mediaType(), bytes));
     }
 
     private CompletableFuture<byte[]> read(Descriptor layer) {

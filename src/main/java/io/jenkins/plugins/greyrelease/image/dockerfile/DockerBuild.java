@@ -1,8 +1,5 @@
 package io.jenkins.plugins.greyrelease.image.dockerfile;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-import java.util.Map;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
@@ -23,9 +20,11 @@ import io.jenkins.plugins.greyrelease.image.build.VersionTags;
 import io.jenkins.plugins.greyrelease.image.layer.LayerOrder;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -102,28 +101,25 @@ public final class DockerBuild {
     /** A tag that is moved while the Job waits for its node changes nothing. */
     private CompletableFuture<SortedMap<String, ImageRef>> pins() {
         SortedMap<String, ImageRef> pins = new TreeMap<>();
-        return Futures.inOrder(request.dockerfile().images().values(), image -> pin(image, pins)).thenApply(done -> pins); }
+        return Futures.inOrder(request.dockerfile().images().values(), image -> pin(image, pins))
+                .thenApply(done -> pins);
+    }
 
-private CompletableFuture<Void> pin(ImageRef image, Map<String, ImageRef> pins) { ImageLocation place = bench.of(image);
-                ImageRef there = place.image();
-                return place.registry()
-                        .resolve(there.repository(), there.reference())
-                        .thenAccept(found -> {
-                            Digest digest = found.orElseThrow(() -> new BuildFailure("the image " + image
-                                            + ", which the Dockerfile names, is not there: registry "
-                                            + place.registry().name() + " knows no '" + there.reference() + "' of "
-                                            + there.repository() + "; build or push it first, or name another"))
-                                    .digest();
-                            if (image.digest().isEmpty()) {
-                                pins.put(
-                                        familiar(image),
-                                        new ImageRef(
-                                                image.registry(),
-                                                image.repository(),
-                                                Optional.empty(),
-                                                Optional.of(digest)));
-                            }
-                        });
+    private CompletableFuture<Void> pin(ImageRef image, Map<String, ImageRef> pins) {
+        ImageLocation place = bench.of(image);
+        ImageRef there = place.image();
+        return place.registry().resolve(there.repository(), there.reference()).thenAccept(found -> {
+            Digest digest = found.orElseThrow(() -> new BuildFailure("the image " + image
+                            + ", which the Dockerfile names, is not there: registry "
+                            + place.registry().name() + " knows no '" + there.reference() + "' of "
+                            + there.repository() + "; build or push it first, or name another"))
+                    .digest();
+            if (image.digest().isEmpty()) {
+                pins.put(
+                        familiar(image),
+                        new ImageRef(image.registry(), image.repository(), Optional.empty(), Optional.of(digest)));
+            }
+        });
     }
 
     /** As BuildKit looks an image up that a Dockerfile names: {@code docker.io/library/php:latest} is {@code php}. */

@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.image.dockerfile;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
@@ -12,6 +10,7 @@ import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.Patch;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Retry;
 import java.time.Duration;
 import java.util.Optional;
@@ -59,7 +58,8 @@ final class JobMaker {
 
     /** The Job, if it is there. */
     CompletableFuture<Optional<Job>> find() {
-        return patience.call(() -> ignoring(Reason.NOT_FOUND, cluster.get(Kind.JOB, namespace, name)).thenApply(Optional::ofNullable));
+        return patience.call(() -> ignoring(Reason.NOT_FOUND, cluster.get(Kind.JOB, namespace, name))
+                .thenApply(Optional::ofNullable));
     }
 
     /**
@@ -102,9 +102,11 @@ final class JobMaker {
     /** Lets it start once it has all that it needs. */
     CompletableFuture<Void> furnish(Job job) {
         if (!Boolean.TRUE.equals(job.getSpec().getSuspend())) {
-            return CompletableFuture.completedFuture(null); }
+            return CompletableFuture.completedFuture(null);
+        }
         JobObjects objects = new JobObjects(order);
-        return Futures.inOrder(objects.context(job), piece -> made(Kind.CONFIG_MAP, piece)).thenCompose(done -> made(Kind.CONFIG_MAP, objects.settings(job)))
+        return Futures.inOrder(objects.context(job), piece -> made(Kind.CONFIG_MAP, piece))
+                .thenCompose(done -> made(Kind.CONFIG_MAP, objects.settings(job)))
                 .thenCompose(done -> made(Kind.SECRET, objects.secret(job)))
                 .thenCompose(done -> patience.call(() -> cluster.patch(
                         Kind.JOB,
@@ -118,15 +120,18 @@ final class JobMaker {
     /** Deletes it, and so all that belongs to it; one that is not there is as good. */
     CompletableFuture<Void> delete() {
         // whoever gave up waiting wants this all the same
-        return retry(() -> true).call(() -> ignoring(Reason.NOT_FOUND, cluster.delete(Kind.JOB, namespace, name, DeleteOptions.BACKGROUND)));
+        return retry(() -> true)
+                .call(() -> ignoring(
+                        Reason.NOT_FOUND, cluster.delete(Kind.JOB, namespace, name, DeleteOptions.BACKGROUND)));
     }
 
     private <T extends HasMetadata> CompletableFuture<Void> made(Kind<T> kind, T object) {
-        return patience.call(
-                () -> ignoring(Reason.ALREADY_EXISTS, cluster.create(kind, object, WriteOptions.FOR_REAL)).thenApply(done -> null));
+        return patience.call(() -> ignoring(Reason.ALREADY_EXISTS, cluster.create(kind, object, WriteOptions.FOR_REAL))
+                .thenApply(done -> null));
     }
 
     /** Fails for any other reason. */
-    private static <T> CompletableFuture<T> ignoring(Reason harmless, CompletableFuture<T> call) { return Futures.recover(call, cause -> cause instanceof KubeException kube && kube.reason() == harmless, null);
+    private static <T> CompletableFuture<T> ignoring(Reason harmless, CompletableFuture<T> call) {
+        return Futures.recover(call, cause -> cause instanceof KubeException kube && kube.reason() == harmless, null);
     }
 }

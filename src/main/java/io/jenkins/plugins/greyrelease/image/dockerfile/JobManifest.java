@@ -1,10 +1,9 @@
 package io.jenkins.plugins.greyrelease.image.dockerfile;
 
-import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.LocalObjectReference;
-
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -135,10 +134,13 @@ final class JobManifest {
                 .withImage(order.where().image())
                 .withCommand("/bin/sh", "-eu", "-c", SCRIPT, CONTAINER)
                 .withArgs(arguments())
-                .addToEnv(variable("BUILDKITD_FLAGS", "--oci-worker-no-process-sandbox --config " + SETTINGS + "/" + JobObjects.BUILDER))
+                .addToEnv(variable(
+                        "BUILDKITD_FLAGS",
+                        "--oci-worker-no-process-sandbox --config " + SETTINGS + "/" + JobObjects.BUILDER))
                 .addToEnv(variable("BUILDCTL_CONNECT_RETRIES_MAX", "60"))
                 .addToEnv(variable("DOCKER_CONFIG", LOGINS))
-                .addToEnv(variable("SOURCE_DATE_EPOCH", String.valueOf(order.created().getEpochSecond())))
+                .addToEnv(variable(
+                        "SOURCE_DATE_EPOCH", String.valueOf(order.created().getEpochSecond())))
                 .withNewResources()
                 .withRequests(resources)
                 .withLimits(resources)
@@ -199,10 +201,16 @@ final class JobManifest {
                 mount("buildkit", "/home/user/.local/share/buildkit", false));
     }
 
-    private static EnvVar variable(String name, String value) { return new EnvVar(name, value, null); }
+    private static EnvVar variable(String name, String value) {
+        return new EnvVar(name, value, null);
+    }
 
- private static VolumeMount mount(String volume, String path, boolean readOnly) {
-        return new VolumeMountBuilder().withName(volume).withMountPath(path).withReadOnly(readOnly).build();
+    private static VolumeMount mount(String volume, String path, boolean readOnly) {
+        return new VolumeMountBuilder()
+                .withName(volume)
+                .withMountPath(path)
+                .withReadOnly(readOnly)
+                .build();
     }
 
     private List<Volume> volumes() {
@@ -237,7 +245,15 @@ final class JobManifest {
                         .endItem()
                         .endSecret()
                         .build(),
-                emptyDir("work"), emptyDir("buildkit")); }
+                emptyDir("work"),
+                emptyDir("buildkit"));
+    }
 
- private static Volume emptyDir(String name) { return new VolumeBuilder().withName(name).withNewEmptyDir().endEmptyDir().build(); }
+    private static Volume emptyDir(String name) {
+        return new VolumeBuilder()
+                .withName(name)
+                .withNewEmptyDir()
+                .endEmptyDir()
+                .build();
+    }
 }

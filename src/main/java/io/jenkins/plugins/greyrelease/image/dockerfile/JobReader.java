@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.image.dockerfile;
 
 import io.fabric8.kubernetes.api.model.ContainerState;
-
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -44,7 +43,8 @@ record JobReader(BuildsSpec where) {
         Optional<Pod> newest = pods.stream()
                 .max(Comparator.comparing(
                         pod -> String.valueOf(pod.getMetadata().getCreationTimestamp())));
-        Optional<ContainerStateTerminated> ended = newest.flatMap(JobReader::state).map(ContainerState::getTerminated);
+        Optional<ContainerStateTerminated> ended =
+                newest.flatMap(JobReader::state).map(ContainerState::getTerminated);
         String pod = newest.map(each -> each.getMetadata().getName()).orElse("");
         if (condition(job, "Complete").isPresent()) {
             if (newest.isPresent() && ended.isEmpty()) {
@@ -60,7 +60,8 @@ record JobReader(BuildsSpec where) {
             boolean began = newest.filter(JobReader::started).isPresent();
             return new Failed(began ? pod : "", failure(failed.get(), newest, ended, waits(newest, events)));
         }
-        boolean runs = newest.flatMap(JobReader::state).map(ContainerState::getRunning).isPresent();
+        boolean runs =
+                newest.flatMap(JobReader::state).map(ContainerState::getRunning).isPresent();
         // one that has just ended is told by its Job
         return runs || ended.isPresent() ? new Runs(pod) : waits(newest, events);
     }
@@ -93,8 +94,7 @@ record JobReader(BuildsSpec where) {
     }
 
     private static boolean started(Pod pod) {
-        return state(pod).filter(each -> each.getWaiting() == null)
-                .isPresent();
+        return state(pod).filter(each -> each.getWaiting() == null).isPresent();
     }
 
     private Waits waits(Optional<Pod> pod, List<Event> events) {
@@ -173,7 +173,6 @@ record JobReader(BuildsSpec where) {
         }
         return pod.getStatus().getContainerStatuses().stream().findFirst().map(ContainerStatus::getState);
     }
-
 
     private static Optional<JobCondition> condition(Job job, String type) {
         if (job.getStatus() == null || job.getStatus().getConditions() == null) {

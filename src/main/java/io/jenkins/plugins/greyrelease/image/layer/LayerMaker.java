@@ -1,9 +1,8 @@
 package io.jenkins.plugins.greyrelease.image.layer;
 
-import io.jenkins.plugins.greyrelease.runtime.Hashes;
-
 import io.jenkins.plugins.greyrelease.image.checkout.Checkout;
 import io.jenkins.plugins.greyrelease.image.layer.LayerPlan.Item;
+import io.jenkins.plugins.greyrelease.runtime.Hashes;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -91,7 +90,6 @@ public final class LayerMaker {
             }
         }
     }
-
 
     static String digest(MessageDigest digest) {
         return "sha256:" + HexFormat.of().formatHex(digest.digest());

@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.image.registry;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
@@ -10,6 +8,7 @@ import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.http.HttpFailure.Reason;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.image.Registry;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Redaction;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -181,11 +180,9 @@ final class Authorizer {
         boolean refreshes = current instanceof ServiceLogin.Refresh;
         URI realm = refreshes ? address(challenge.realm()) : realm(scope, challenge);
         if (realm == null || secure && !"https".equals(realm.getScheme())) {
-            return CompletableFuture.failedFuture(new HttpFailure(
+            return CompletableFuture.failedFuture(HttpFailure.unexpected(
                     caller.system(),
                     doing,
-                    Reason.UNEXPECTED,
-                    0,
                     "it sends us for tokens to '" + quiet(challenge.realm(), current) + "'",
                     "no password is sent there: it is not https; correct the external address of the registry"));
         }

@@ -140,7 +140,7 @@ final class BlobUpload {
 
     private void unread(Throwable why) {
         String advice = "nothing was written; the copy it was read from is damaged";
-        fail(why instanceof WrongBytesException ? failure(Reason.UNEXPECTED, why.getMessage(), advice) : why);
+        fail(why instanceof WrongBytesException ? unexpected(why.getMessage(), advice) : why);
     }
 
     private void sendChunk() {
@@ -224,7 +224,7 @@ final class BlobUpload {
             moved(arrived);
             readFrom(arrived);
         } else {
-            pause(failure(Reason.UNEXPECTED, "it says that " + arrived + " bytes have arrived", ""), this::begin);
+            pause(unexpected("it says that " + arrived + " bytes have arrived", ""), this::begin);
         }
     }
 
@@ -348,8 +348,8 @@ final class BlobUpload {
         }
     }
 
-    private HttpFailure failure(Reason reason, String what, String advice) {
+    private HttpFailure unexpected(String what, String advice) {
         String doing = "upload blob " + blob.digest() + " of " + repository;
-        return new HttpFailure(endpoint.caller().system(), doing, reason, 0, what, advice);
+        return HttpFailure.unexpected(endpoint.caller().system(), doing, what, advice);
     }
 }

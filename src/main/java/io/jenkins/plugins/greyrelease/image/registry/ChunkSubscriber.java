@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.image.registry;
 
 import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,9 +1,6 @@
 package io.jenkins.plugins.greyrelease.image.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.jenkins.plugins.greyrelease.runtime.Causes;
-import io.jenkins.plugins.greyrelease.runtime.Json;
-
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
 import io.jenkins.plugins.greyrelease.http.HttpCaller;
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
@@ -19,6 +16,8 @@ import io.jenkins.plugins.greyrelease.image.MediaTypes;
 import io.jenkins.plugins.greyrelease.image.Referrer;
 import io.jenkins.plugins.greyrelease.image.Registry;
 import io.jenkins.plugins.greyrelease.image.UploadListener;
+import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -71,7 +70,11 @@ public final class DistributionRegistry implements Registry {
     /** As above, with chunks of another size in bytes, 1 or more. */
     public DistributionRegistry(
             String name, URI url, Supplier<ServiceLogin> login, RetryingClient client, int chunkSize) {
-        this(name, new RegistryRequests(url, new HttpCaller("registry " + name, client), login), chunkSize, new Limiter(Integer.MAX_VALUE));
+        this(
+                name,
+                new RegistryRequests(url, new HttpCaller("registry " + name, client), login),
+                chunkSize,
+                new Limiter(Integer.MAX_VALUE));
     }
 
     /** @param uploads lets only so many blobs be sent at once; registries may share it */
@@ -94,7 +97,6 @@ public final class DistributionRegistry implements Registry {
         return new DistributionRegistry(name, endpoint.telling(listener), chunkSize, uploads, holders);
     }
 
-
     @Override
     public String name() {
         return name;
@@ -106,13 +108,16 @@ public final class DistributionRegistry implements Registry {
         return endpoint.send(TokenScope.none(), "sign in", request, status -> status == OK)
                 .<Void>thenApply(reply -> null)
                 .exceptionally(failure -> {
-                    throw new CompletionException(Causes.of(failure) instanceof HttpFailure http && http.reason() == Reason.NOT_FOUND ? noRegistry(http) : failure);
+                    throw new CompletionException(
+                            Causes.of(failure) instanceof HttpFailure http && http.reason() == Reason.NOT_FOUND
+                                    ? noRegistry(http)
+                                    : failure);
                 });
     }
 
     private HttpFailure noRegistry(HttpFailure answer) {
-        return answer.reworded("sign in",
-                "something else answers at " + endpoint.uri("") + ": check the address of the registry");
+        return answer.reworded(
+                "sign in", "something else answers at " + endpoint.uri("") + ": check the address of the registry");
     }
 
     @Override
@@ -271,9 +276,14 @@ public final class DistributionRegistry implements Registry {
 
     @Override
     public CompletableFuture<List<String>> tags(String repository) {
-        String doing = "list the tags of " + repository; return new LinkedPages(endpoint, repository, doing, "application/json", OK_OR_NOT_FOUND)
+        String doing = "list the tags of " + repository;
+        return new LinkedPages(endpoint, repository, doing, "application/json", OK_OR_NOT_FOUND)
                 .from(endpoint.uri(repository + "/tags/list?n=1000"))
-                .thenApply(pages -> pages.stream().filter(page -> page.status() == OK).flatMap(page -> Json.elements(page.json().path("tags"))).map(JsonNode::asText).toList());
+                .thenApply(pages -> pages.stream()
+                        .filter(page -> page.status() == OK)
+                        .flatMap(page -> Json.elements(page.json().path("tags")))
+                        .map(JsonNode::asText)
+                        .toList());
     }
 
     @Override

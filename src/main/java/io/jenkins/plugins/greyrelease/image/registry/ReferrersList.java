@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.image.registry;
 
-import io.jenkins.plugins.greyrelease.runtime.Json;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.http.HttpAnswer;
 import io.jenkins.plugins.greyrelease.image.Digest;
@@ -9,6 +7,7 @@ import io.jenkins.plugins.greyrelease.image.Manifest;
 import io.jenkins.plugins.greyrelease.image.MediaTypes;
 import io.jenkins.plugins.greyrelease.image.Referrer;
 import io.jenkins.plugins.greyrelease.image.Registry;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,20 +20,12 @@ import java.util.stream.Stream;
  * What refers to the manifests of a registry: by its referrers API or, where it has none, by the lists that clients
  * keep under tags (OCI distribution specification 1.1, "Listing Referrers" and "Unavailable Referrers API").
  */
-final class ReferrersList {
+record ReferrersList(RegistryRequests endpoint, Registry registry) {
     /** What registries answer that do not know the address: the specification names 404, some say the others. */
     private static final Set<Integer> NO_API = Set.of(400, 404, 405, 406);
 
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
-
-    private final RegistryRequests endpoint;
-    private final Registry registry;
-
-    ReferrersList(RegistryRequests endpoint, Registry registry) {
-        this.endpoint = endpoint;
-        this.registry = registry;
-    }
 
     /** Everything that refers to a manifest, cosign's signature by its tag too. */
     CompletableFuture<List<Referrer>> of(String repository, Digest subject) {

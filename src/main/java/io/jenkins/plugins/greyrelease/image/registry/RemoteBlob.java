@@ -20,21 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow.Publisher;
 
 /** A blob of a registry, which may send us elsewhere for its bytes. */
-final class RemoteBlob implements BlobSource {
+record RemoteBlob(RegistryRequests endpoint, String repository, Digest blob) implements BlobSource {
     private static final int OK = 200;
     private static final int PARTIAL = 206;
     private static final int HOPS = 5;
     private static final int AHEAD = 4 << 20;
-
-    private final RegistryRequests endpoint;
-    private final String repository;
-    private final Digest blob;
-
-    RemoteBlob(RegistryRequests endpoint, String repository, Digest blob) {
-        this.endpoint = endpoint;
-        this.repository = repository;
-        this.blob = blob;
-    }
 
     @Override
     public CompletableFuture<BlobReader> open(long from) {
@@ -44,10 +34,6 @@ final class RemoteBlob implements BlobSource {
     /** Asks for the bytes from here on. */
     CompletableFuture<ChunkSubscriber> connect(long from) {
         return get(endpoint.uri(repository + "/blobs/" + blob), from, HOPS);
-    }
-
-    RegistryRequests endpoint() {
-        return endpoint;
     }
 
     /** The failure of an answer that broke off. */

@@ -1,9 +1,8 @@
 package io.jenkins.plugins.greyrelease.image.registry;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.image.BlobReader;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
@@ -83,13 +82,15 @@ final class RemoteReader implements BlobReader {
             chunk.completeExceptionally(why);
             return;
         }
-        scheduler.after(PAUSE, () -> Futures.onSuccess(blob.connect(position), chunk, fresh -> {
-            body = fresh;
-            if (closed) {
-                close();
-            }
-            read(before, most, chunk);
-        }));
+        scheduler.after(
+                PAUSE,
+                () -> Futures.onSuccess(blob.connect(position), chunk, fresh -> {
+                    body = fresh;
+                    if (closed) {
+                        close();
+                    }
+                    read(before, most, chunk);
+                }));
     }
 
     private static ByteBuffer join(ByteBuffer before, ByteBuffer part) {

@@ -30,7 +30,8 @@ final class UploadRetries {
                 && !READ_ONLY.matcher(failure.answer()).find()) {
             return failure;
         }
-        return failure.reworded("upload to " + repository,
+        return failure.reworded(
+                "upload to " + repository,
                 "it only reads: it is in read-only mode, or a cache in front of another registry; end that mode, or"
                         + " push to another registry");
     }

@@ -1,14 +1,12 @@
 package io.jenkins.plugins.greyrelease.image.survey;
 
-import io.jenkins.plugins.greyrelease.image.Registry;
-import java.util.function.BiFunction;
-
 import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.Limiter;
 import io.jenkins.plugins.greyrelease.image.Registries;
+import io.jenkins.plugins.greyrelease.image.Registry;
 import io.jenkins.plugins.greyrelease.image.build.BaseImages;
 import io.jenkins.plugins.greyrelease.image.build.BaseLabels;
 import io.jenkins.plugins.greyrelease.image.build.BaseVersions;
@@ -26,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 
 /**
  * Finds out what the applications of a fleet stand on. Clusters tell what runs, registries what that was built on and
@@ -103,13 +102,21 @@ public final class BaseSurvey {
         List<ImageRef> ours = bases.stream().filter(ref -> ref.tag().isEmpty()).toList();
         List<ImageRef> others =
                 bases.stream().filter(ref -> ref.tag().isPresent()).toList();
-        return asked(ours, versions, (registry, ref) -> BaseImages.versions(registry, ref.repository())).thenCompose(done -> asked(others, tags, (registry, ref) -> registry.resolve(ref.repository(), ref.reference())));
+        return asked(ours, versions, (registry, ref) -> BaseImages.versions(registry, ref.repository()))
+                .thenCompose(done ->
+                        asked(others, tags, (registry, ref) -> registry.resolve(ref.repository(), ref.reference())));
     }
 
     private <T> CompletableFuture<Void> asked(
-            List<ImageRef> refs, Map<ImageRef, Answer<T>> into, BiFunction<Registry, ImageRef, CompletableFuture<T>> question) {
+            List<ImageRef> refs,
+            Map<ImageRef, Answer<T>> into,
+            BiFunction<Registry, ImageRef, CompletableFuture<T>> question) {
         return Futures.all(refs.stream()
-                        .map(ref -> { Registries.Member member = member(ref).orElseThrow(); return queries.ask(member, () -> question.apply(member.registry(), ref)).handle(BaseSurvey::<T>answer); })
+                        .map(ref -> {
+                            Registries.Member member = member(ref).orElseThrow();
+                            return queries.ask(member, () -> question.apply(member.registry(), ref))
+                                    .handle(BaseSurvey::<T>answer);
+                        })
                         .toList())
                 .thenAccept(answers -> {
                     for (int i = 0; i < refs.size(); i++) {

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
 /** Turns refusals, broken connections and unreadable answers into {@link KubeException}s. */
-final class ApiErrors {
+record ApiErrors(String cluster) {
     /** The server's only message for a JSON Patch that it could not apply, whatever the reason. */
     private static final String PATCH_REFUSED = "the server rejected our request due to an error in our request";
 
@@ -32,12 +32,6 @@ final class ApiErrors {
     private static final String NOT_SECURE = "no secure connection: ";
 
     private static final int LONGEST = 1000;
-
-    private final String cluster;
-
-    ApiErrors(String cluster) {
-        this.cluster = cluster;
-    }
 
     /**
      * The exception for a refused call.
@@ -59,10 +53,6 @@ final class ApiErrors {
     /** The exception for a refused call whose answer has no {@code Status}. */
     KubeException refusal(ApiCall call, int code, String words) {
         return new KubeException(cluster, call.doing(), reason(call, code, ObjectCodec.object(), words), code, words);
-    }
-
-    String cluster() {
-        return cluster;
     }
 
     /** The same for a login that was refused, with what to do. */

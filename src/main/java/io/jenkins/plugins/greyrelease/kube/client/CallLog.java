@@ -7,17 +7,9 @@ import java.util.function.IntConsumer;
 import java.util.logging.Level;
 
 /** Logs the calls to one cluster: their purpose, status and duration. Thread-safe. */
-final class CallLog {
+record CallLog(String cluster, Scheduler scheduler) {
     private static final AdminLog LOG = new AdminLog(CallLog.class);
     private static final Duration SLOW = Duration.ofSeconds(3);
-
-    private final String cluster;
-    private final Scheduler scheduler;
-
-    CallLog(String cluster, Scheduler scheduler) {
-        this.cluster = cluster;
-        this.scheduler = scheduler;
-    }
 
     /**
      * To be called when a call is sent.

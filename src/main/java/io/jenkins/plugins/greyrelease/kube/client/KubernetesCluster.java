@@ -131,7 +131,9 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
                 // roles from older versions of this program allow "update" but not "patch"
                 Futures.pass(
                         changes.send(kind, ApiCall.of(doing, "PUT", path, ObjectCodec.text(wanted)), options), result);
-            } else { Futures.complete(result, changed, failure); }
+            } else {
+                Futures.complete(result, changed, failure);
+            }
         });
         return result;
     }
@@ -164,7 +166,8 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
                 "application/merge-patch+json",
                 "{\"spec\":{\"replicas\":" + replicas + "}}");
         CompletableFuture<T> result = new CompletableFuture<>();
-        Futures.onSuccess(line.send(call, answer -> answer), result, scale -> Futures.pass(get(kind, namespace, name), result));
+        Futures.onSuccess(
+                line.send(call, answer -> answer), result, scale -> Futures.pass(get(kind, namespace, name), result));
         return result;
     }
 

@@ -1,13 +1,12 @@
 package io.jenkins.plugins.greyrelease.kube.client;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.Listing;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.jenkins.plugins.greyrelease.kube.client;
 
-import io.jenkins.plugins.greyrelease.runtime.Futures;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,20 +8,15 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends writes to existing objects. After our last write to an object it gives up the ownership of our fields. */
-final class ObjectChanges {
+record ObjectChanges(ApiConnection line) {
     /** Controllers write the status at the same time, and each of their writes makes ours conflict. */
     private static final int TRIES = 10;
-
-    private final ApiConnection line;
-
-    ObjectChanges(ApiConnection line) {
-        this.line = line;
-    }
 
     /** Sends the write and returns the object as it is afterwards. */
     <T extends HasMetadata> CompletableFuture<T> send(Kind<T> kind, ApiCall call, WriteOptions options) {
@@ -31,7 +24,8 @@ final class ObjectChanges {
             return line.send(call, answer -> ObjectCodec.read(kind, answer));
         }
         CompletableFuture<T> result = new CompletableFuture<>();
-        Futures.onSuccess(line.send(call, answer -> answer), result, object -> giveUp(kind, call, object, TRIES, result));
+        Futures.onSuccess(
+                line.send(call, answer -> answer), result, object -> giveUp(kind, call, object, TRIES, result));
         return result;
     }
 
@@ -65,7 +59,8 @@ final class ObjectChanges {
 
     private <T extends HasMetadata> void again(Kind<T> kind, ApiCall call, int tries, CompletableFuture<T> result) {
         String path = call.path().replaceFirst("\\?.*$", "");
-        CompletableFuture<JsonNode> read = line.send(ApiCall.get(call.doing(), path), answer -> answer); Futures.onSuccess(read, result, object -> giveUp(kind, call, object, tries, result));
+        CompletableFuture<JsonNode> read = line.send(ApiCall.get(call.doing(), path), answer -> answer);
+        Futures.onSuccess(read, result, object -> giveUp(kind, call, object, tries, result));
     }
 
     private <T extends HasMetadata> void read(

@@ -14,25 +14,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads how a cluster of a fleet is reached. */
-final class AccessReader {
+/**
+ * Reads how a cluster of a fleet is reached.
+ *
+ * @param credentials the key that names them
+ * @param needed whether a cluster without access is wrong
+ */
+record AccessReader(String credentials, boolean needed) {
     private static final Pattern URL =
             Pattern.compile("https?://(?:[^\\s/?#@:\\[\\]]+|\\[[0-9a-fA-F:.]+])(?::\\d+)?(?:/[^\\s?#]*)?");
     private static final Pattern BEFORE_HOST = Pattern.compile("(?s)^(https?://)?.*@");
     private static final Pattern QUERY = Pattern.compile("(?s)[?#].*");
     private static final String IN_CLUSTER = "inCluster";
-
-    private final String credentials;
-    private final boolean needed;
-
-    /**
-     * @param credentials the key that names them
-     * @param needed whether a cluster without access is wrong
-     */
-    AccessReader(String credentials, boolean needed) {
-        this.credentials = credentials;
-        this.needed = needed;
-    }
 
     /** Notes what is wrong with a cluster's access; empty if there is none. */
     Optional<Access> read(YamlFields fields) {

@@ -100,7 +100,7 @@ public final class FleetReader {
 
     private FleetSpec fleet(YamlFields top) {
         List<ClusterSpec> clusters = clusters(top);
-        List<RegistrySpec> registries = new RegistryReader(credentials, FleetReader::name).read(top);
+        List<RegistrySpec> registries = new RegistryReader(credentials).read(top);
         Optional<ServiceSpec> jira = top.child("jira").map(fields -> service(fields, "Jira"));
         Optional<ServiceSpec> sonarqube = top.child("sonarqube").map(fields -> service(fields, "SonarQube"));
         Optional<ServiceSpec> gitlab = top.child("gitlab").map(fields -> service(fields, "GitLab"));
@@ -110,7 +110,7 @@ public final class FleetReader {
         List<String> names = clusters.stream().map(ClusterSpec::name).toList();
         Optional<BuildsSpec> builds = top.child("builds").map(fields -> BuildsReader.read(fields, names, credentials));
         String secret = credentials.equals("credentials") ? "secret" : "secretId";
-        List<NotifySpec> notifications = new NotifyReader(credentials, secret, FleetReader::name).read(top);
+        List<NotifySpec> notifications = new NotifyReader(credentials, secret).read(top);
         // Jenkins asks with a manualApproval
         boolean confirm = credentials.equals("credentials") && top.flag("confirm");
         top.end();
@@ -179,7 +179,7 @@ public final class FleetReader {
     }
 
     /** Names that differ by letter case only are refused: file systems, DNS and people take them for the same. */
-    private static String name(YamlFields fields, Map<String, String> names) {
+    static String name(YamlFields fields, Map<String, String> names) {
         String name = fields.required("name");
         if (name.isEmpty()) {
             return name;

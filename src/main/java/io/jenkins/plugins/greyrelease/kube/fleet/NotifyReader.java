@@ -9,25 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.BiFunction;
 
-/** Reads who is notified. */
-final class NotifyReader {
-    private final String credentials;
-    private final String secret;
-    private final BiFunction<YamlFields, Map<String, String>, String> names;
-
-    /**
-     * @param credentials the key that names them
-     * @param secret the key that names the secret
-     * @param names reads a name, and notes what is wrong with it beside those read before
-     */
-    NotifyReader(String credentials, String secret, BiFunction<YamlFields, Map<String, String>, String> names) {
-        this.credentials = credentials;
-        this.secret = secret;
-        this.names = names;
-    }
-
+/**
+ * Reads who is notified.
+ *
+ * @param credentials the key that names them
+ * @param secret the key that names the secret
+ */
+record NotifyReader(String credentials, String secret) {
     List<NotifySpec> read(YamlFields fleet) {
         Map<String, String> taken = new HashMap<>();
         List<NotifySpec> all = new ArrayList<>();
@@ -39,7 +28,7 @@ final class NotifyReader {
     }
 
     private NotifySpec destination(YamlFields fields, Map<String, String> taken) {
-        String name = names.apply(fields, taken);
+        String name = FleetReader.name(fields, taken);
         String url = fields.required("url");
         if (!url.isEmpty()) {
             AccessReader.url(fields, "url", url);

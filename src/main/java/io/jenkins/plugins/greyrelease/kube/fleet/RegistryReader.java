@@ -11,22 +11,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 
 /** Reads the registries of a fleet. */
 final class RegistryReader {
     private final String credentials;
-    private final BiFunction<YamlFields, Map<String, String>, String> names;
     private final List<YamlFields> entries = new ArrayList<>();
     private final List<RegistrySpec> registries = new ArrayList<>();
 
     /**
      * @param credentials the key that names them
-     * @param names reads a name, and notes what is wrong with it beside those read before
      */
-    RegistryReader(String credentials, BiFunction<YamlFields, Map<String, String>, String> names) {
+    RegistryReader(String credentials) {
         this.credentials = credentials;
-        this.names = names;
     }
 
     /** Notes what is wrong with each and with all together. */
@@ -55,7 +51,7 @@ final class RegistryReader {
     }
 
     private RegistrySpec registry(YamlFields fields, Map<String, String> taken) {
-        String name = names.apply(fields, taken);
+        String name = FleetReader.name(fields, taken);
         String url = fields.required("url");
         if (!url.isEmpty()) {
             AccessReader.url(fields, "url", url);

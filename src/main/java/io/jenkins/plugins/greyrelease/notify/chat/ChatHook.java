@@ -36,10 +36,8 @@ final class ChatHook {
     static NoticeRequest request(String address, ObjectNode body) {
         try {
             return new NoticeRequest(
-                    URI.create(address),
-                    Map.of("Content-Type", "application/json; charset=utf-8"),
-                    Json.bytes(body));
-        
+                    URI.create(address), Map.of("Content-Type", "application/json; charset=utf-8"), Json.bytes(body));
+
         } catch (IllegalArgumentException e) {
             // its message would have the address
             throw new IllegalStateException("credentials: with them the address is none; store them again");
