@@ -51,7 +51,7 @@ final class DrainTasks {
                 atOnce.computeIfAbsent(app, objects::atOnce);
                 tenants.add(tenant(pod, node, app));
             } else {
-                taken.merge(node, DrainedPods.wants(pod), ResourceAmount::plus);
+                taken.merge(node, NodeFit.wants(pod.getSpec()), ResourceAmount::plus);
             }
         }
         List<RoundTask.Node> nodes = objects.nodes().values().stream()
@@ -81,7 +81,7 @@ final class DrainTasks {
         return new RoundTask.Tenant(
                 DrainedPods.name(pod),
                 node,
-                DrainedPods.wants(pod),
+                NodeFit.wants(pod.getSpec()),
                 List.of(app),
                 nodes(pod),
                 spreadsOverRacks(pod),

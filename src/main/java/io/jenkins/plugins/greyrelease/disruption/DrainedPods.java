@@ -2,8 +2,6 @@ package io.jenkins.plugins.greyrelease.disruption;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.jenkins.plugins.greyrelease.disruption.round.NodeFit;
-import io.jenkins.plugins.greyrelease.disruption.round.ResourceAmount;
 import io.jenkins.plugins.greyrelease.release.snapshot.PodState;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.Map;
@@ -59,10 +57,5 @@ final class DrainedPods {
     static boolean keepsDataHere(Pod pod) {
         return pod.getSpec().getVolumes() != null
                 && pod.getSpec().getVolumes().stream().anyMatch(each -> each.getEmptyDir() != null);
-    }
-
-    /** What it asks for, as the scheduler counts it. */
-    static ResourceAmount wants(Pod pod) {
-        return NodeFit.wants(pod.getSpec());
     }
 }

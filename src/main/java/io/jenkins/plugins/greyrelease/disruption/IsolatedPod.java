@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +55,8 @@ public record IsolatedPod(
     public static Pod of(Pod pod, Map<String, String> kept, String app, String by, Instant now, Duration keep) {
         ObjectNode note = Json.createObjectNode().put("app", app).put("by", by).put("at", now.toString());
         ObjectNode removed = note.putObject("labels");
-        Map<String, String> lost = new TreeMap<>(labels(pod));
+        Map<String, String> lost =
+                new TreeMap<>(Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of()));
         lost.keySet().removeAll(kept.keySet());
         lost.forEach(removed::put);
         return new PodBuilder(pod)
@@ -79,7 +81,7 @@ public record IsolatedPod(
 
     /** Reads what {@link #of} wrote; empty if the pod is not isolated. */
     public static Optional<IsolatedPod> read(String cluster, Pod pod) {
-        if (!Selector.matches(ALL, labels(pod))) {
+        if (!Selector.matches(ALL, pod.getMetadata().getLabels())) {
             return Optional.empty();
         }
         String text = Workloads.annotation(pod, MARK).orElse("");
@@ -96,12 +98,6 @@ public record IsolatedPod(
             // somebody edited the annotation: the pod is isolated all the same
             return Optional.of(new IsolatedPod(cluster, pod, "", "", Optional.empty(), Map.of()));
         }
-    }
-
-    private static Map<String, String> labels(Pod pod) {
-        return pod.getMetadata().getLabels() == null
-                ? Map.of()
-                : pod.getMetadata().getLabels();
     }
 
     private static Optional<Instant> started(Pod pod) {

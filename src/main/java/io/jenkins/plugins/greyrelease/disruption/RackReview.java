@@ -98,8 +98,7 @@ public record RackReview(
         PodOwners owners = new PodOwners(deployments, objects.sets());
         Map<String, List<Pod>> apps = new TreeMap<>();
         objects.pods().stream()
-                .filter(pod -> !DrainedPods.node(pod).isEmpty() && !PodState.ended(pod))
-                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                .filter(pod -> !DrainedPods.node(pod).isEmpty() && PodState.active(pod))
                 .forEach(pod -> apps.computeIfAbsent(owners.app(pod), app -> new ArrayList<>())
                         .add(pod));
         apps.keySet().removeIf(app -> NOT_SPREAD.matcher(app).matches() || JenkinsAgents.are(app));

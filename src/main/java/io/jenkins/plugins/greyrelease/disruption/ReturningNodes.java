@@ -192,7 +192,7 @@ final class ReturningNodes {
     private static List<Pod> daemons(DrainSnapshot objects, String node) {
         return objects.pods().stream()
                 .filter(each -> DrainedPods.node(each).equals(node) && DrainedPods.ofDaemonSet(each))
-                .filter(each -> !DrainedPods.leaving(each) && !PodState.ended(each))
+                .filter(PodState::active)
                 .toList();
     }
 

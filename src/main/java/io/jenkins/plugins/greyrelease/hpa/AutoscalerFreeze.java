@@ -42,9 +42,9 @@ public final class AutoscalerFreeze {
     }
 
     /**
-     * The write that gives an autoscaler back: every field that still is as the freeze left it becomes what it was (absent
-     * again, if it was absent), and the annotation goes. Fields that somebody changed meanwhile stay as they are and
-     * are listed.
+     * The write that gives an autoscaler back: every field that still is as the freeze left it becomes what it was
+     * (absent again, if it was absent), and the annotation goes. Fields that somebody changed meanwhile stay as they
+     * are and are listed.
      *
      * @return Nothing if it is not frozen; Refuse if the annotation cannot be read
      */

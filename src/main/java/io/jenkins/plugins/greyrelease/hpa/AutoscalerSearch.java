@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +28,7 @@ final class AutoscalerSearch {
             List<GenericKubernetesResource> vpas,
             HasMetadata workload) {
         List<GenericKubernetesResource> kedas = scaledObjects.stream()
-                .filter(each -> pointsAt(KedaSpec.of(each).path("scaleTargetRef"), each, workload))
+                .filter(each -> pointsAt(spec(each).path("scaleTargetRef"), each, workload))
                 .toList();
         List<HorizontalPodAutoscaler> own = hpas.stream()
                 .filter(each -> pointsAt(each, workload))
@@ -43,7 +44,7 @@ final class AutoscalerSearch {
         }
         kedas.forEach(each -> heldAt(each).ifPresent(reasons::add));
         vpas.stream()
-                .filter(each -> pointsAt(KedaSpec.of(each).path("targetRef"), each, workload))
+                .filter(each -> pointsAt(spec(each).path("targetRef"), each, workload))
                 .forEach(each -> restarts(each).ifPresent(reasons::add));
         if (!reasons.isEmpty()) {
             return new Autoscalers.Conflict(reasons);
@@ -90,10 +91,15 @@ final class AutoscalerSearch {
     }
 
     private static Optional<String> restarts(GenericKubernetesResource vpa) {
-        String mode = KedaSpec.of(vpa).path("updatePolicy").path("updateMode").asText("Auto");
+        String mode = spec(vpa).path("updatePolicy").path("updateMode").asText("Auto");
         return HARMLESS.contains(mode)
                 ? Optional.empty()
                 : Optional.of(AutoscalerFreeze.named(vpa) + " is in mode " + mode
                         + " and evicts pods on its own: set it to Off or Initial");
+    }
+
+    /** The spec of a custom resource; a missing node if there is none. */
+    static JsonNode spec(GenericKubernetesResource resource) {
+        return Json.valueToTree(resource.getAdditionalProperties()).path("spec");
     }
 }

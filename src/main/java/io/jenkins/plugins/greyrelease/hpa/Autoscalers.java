@@ -86,12 +86,12 @@ public sealed interface Autoscalers {
 
         @Override
         public int min() {
-            return KedaSpec.of(object).path("minReplicaCount").asInt(0);
+            return AutoscalerSearch.spec(object).path("minReplicaCount").asInt(0);
         }
 
         @Override
         public int max() {
-            return KedaSpec.of(object).path("maxReplicaCount").asInt(100);
+            return AutoscalerSearch.spec(object).path("maxReplicaCount").asInt(100);
         }
     }
 

@@ -4,7 +4,6 @@ import io.jenkins.plugins.greyrelease.http.RetryingClient;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.RegistrySpec;
 import io.jenkins.plugins.greyrelease.runtime.ProcessNames;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -118,7 +117,7 @@ public final class Registries {
      * @throws IllegalArgumentException if there is none; the message says which there are
      */
     public Member byName(String name) {
-        List<String> known = new ArrayList<>(members.stream().map(Member::name).toList());
+        List<String> known = members.stream().map(Member::name).toList();
         return find(name)
                 .orElseThrow(() -> new IllegalArgumentException("no registry is named '" + name + "'"
                         + ProcessNames.hint(name, known)

@@ -15,16 +15,8 @@ import java.util.concurrent.CompletableFuture;
  * answer does not show where the cluster says that it is incomplete (it has authorizers beside RBAC), and for all of
  * them where there is no namespace to ask about.
  */
-public final class RightsReview {
+public record RightsReview(Cluster cluster, String namespace) {
     private static final String ANY = "*";
-
-    private final Cluster cluster;
-    private final String namespace;
-
-    private RightsReview(Cluster cluster, String namespace) {
-        this.cluster = cluster;
-        this.namespace = namespace;
-    }
 
     /**
      * What is missing, in the order of the rights; empty if nothing is.

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.jenkins.plugins.greyrelease.kube.PodResources;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.ProcessNames;
 import io.jenkins.plugins.greyrelease.yaml.KubernetesValues;
 import io.jenkins.plugins.greyrelease.yaml.ModelReader;
@@ -205,10 +206,8 @@ public record TemplatePatch(String json, Set<String> basis) {
     }
 
     private static Stream<JsonNode> containers(JsonNode template) {
-        List<JsonNode> all = new ArrayList<>();
-        template.path(SPEC).path("initContainers").forEach(all::add);
-        template.path(SPEC).path("containers").forEach(all::add);
-        return all.stream();
+        JsonNode spec = template.path(SPEC);
+        return Stream.concat(Json.elements(spec.path("initContainers")), Json.elements(spec.path("containers")));
     }
 
     /** Without instructions that came in with a new item; the server drops them as fields that it does not know. */

@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.disruption.budget;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,12 +38,6 @@ public final class Budgets {
     /** Those that cover a pod, by name. With more than one, the eviction API lets it never go (it answers 500). */
     public List<Budget> over(Pod pod) {
         return over(pod.getMetadata().getNamespace(), pod.getMetadata().getLabels());
-    }
-
-    /** Those that cover the pods a Deployment makes now, by name. */
-    public List<Budget> over(Deployment deployment) {
-        var template = deployment.getSpec().getTemplate().getMetadata();
-        return over(deployment.getMetadata().getNamespace(), template == null ? null : template.getLabels());
     }
 
     /**

@@ -58,7 +58,7 @@ record GuardedApp(
     private static GuardedApp of(Deployment own, List<Deployment> all) {
         int canaries = all.stream()
                 .filter(each -> ownersOf(each, List.of(own)).isPresent())
-                .mapToInt(each -> Workloads.replicas(each))
+                .mapToInt(Workloads::replicas)
                 .sum();
         int replicas = Workloads.replicas(own) + canaries;
         return new GuardedApp(

@@ -22,10 +22,11 @@ record BaseTrees(BaseImage base, Map<Platform, FileTree> trees) {
     /** Reads them; fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure}. */
     static CompletableFuture<BaseTrees> read(BuildContext bench, BaseImage base) {
         Map<Platform, FileTree> trees = new LinkedHashMap<>();
-        return Futures.inOrder(base.parts().keySet(), platform -> tree(
-                                bench.trees(), base, base.parts().get(platform))
-                        .thenAccept(tree -> trees.put(platform, tree)))
-                .thenApply(done -> new BaseTrees(base, trees));
+        Map<Platform, BaseImage.Part> parts = base.parts();
+        CompletableFuture<Void> all =
+                Futures.inOrder(parts.keySet(), platform -> tree(bench.trees(), base, parts.get(platform))
+                        .thenAccept(tree -> trees.put(platform, tree)));
+        return all.thenApply(done -> new BaseTrees(base, trees));
     }
 
     private static CompletableFuture<FileTree> tree(FileTrees trees, BaseImage base, BaseImage.Part part) {

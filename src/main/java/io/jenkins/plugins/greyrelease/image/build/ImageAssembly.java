@@ -110,7 +110,7 @@ final class ImageAssembly {
         }
         ObjectNode labels = (ObjectNode) config.get("Labels");
         // what the base was built from is not what this was built from
-        labels.remove(ImageLabels.ours());
+        labels.remove(ImageLabels.OURS);
         settings.labels().forEach(labels::put);
         addition.labels().forEach(labels::put);
     }

@@ -28,15 +28,10 @@ public final class ImageLabels {
     /** Where a base image wants the artifacts of applications. */
     public static final String INTO = "io.jenkins.plugins.grey-release.into";
 
-    private static final List<String> OURS =
-            List.of(BASE_NAME, BASE_DIGEST, SOURCE, REVISION, CREATED, VERSION, TYPE, INTO);
+    /** All labels that a build writes itself. */
+    static final List<String> OURS = List.of(BASE_NAME, BASE_DIGEST, SOURCE, REVISION, CREATED, VERSION, TYPE, INTO);
 
     private ImageLabels() {}
-
-    /** All that a build writes itself. */
-    static List<String> ours() {
-        return OURS;
-    }
 
     /** Whether a build writes it itself, so that nobody else may. */
     public static boolean isOurs(String key) {

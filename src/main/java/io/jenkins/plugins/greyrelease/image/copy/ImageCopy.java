@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Copies images from one registry to another: first the blobs that are missing there, then the manifests, byte for
@@ -105,13 +106,10 @@ public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blo
         }
 
         private static List<Descriptor> missing(List<Descriptor> blobs, List<Boolean> there) {
-            List<Descriptor> missing = new ArrayList<>();
-            for (int i = 0; i < blobs.size(); i++) {
-                if (!there.get(i)) {
-                    missing.add(blobs.get(i));
-                }
-            }
-            return missing;
+            return IntStream.range(0, blobs.size())
+                    .filter(i -> !there.get(i))
+                    .mapToObj(blobs::get)
+                    .toList();
         }
 
         private CompletableFuture<CopyResult> bring(List<Descriptor> missing) {
@@ -124,16 +122,15 @@ public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blo
 
         /** Whether it was mounted; otherwise it was sent. */
         private CompletableFuture<Boolean> bring(Descriptor blob) {
-            return Futures.any(mounts, mount -> to.mount(repository, blob.digest(), mount))
-                    .thenCompose(done -> {
-                        if (done) {
-                            total.addAndGet(-blob.size());
-                            return CompletableFuture.completedFuture(true);
-                        }
-                        BlobSource source = from.blob(repository, blob.digest());
-                        return to.upload(repository, blob, source, this::arrived)
-                                .thenApply(sent -> false);
-                    });
+            var mounted = Futures.any(mounts, mount -> to.mount(repository, blob.digest(), mount));
+            return mounted.thenCompose(done -> {
+                if (done) {
+                    total.addAndGet(-blob.size());
+                    return CompletableFuture.completedFuture(true);
+                }
+                BlobSource source = from.blob(repository, blob.digest());
+                return to.upload(repository, blob, source, this::arrived).thenApply(sent -> false);
+            });
         }
 
         private void arrived(long bytes) {

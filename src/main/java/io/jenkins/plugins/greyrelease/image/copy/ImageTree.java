@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.Manifest;
 import io.jenkins.plugins.greyrelease.image.Platform;
 import io.jenkins.plugins.greyrelease.image.Registry;
+import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -52,16 +53,12 @@ record ImageTree(List<Manifest> manifests) {
     }
 
     private static CompletableFuture<ImageTree> children(Registry registry, String repository, Manifest root) {
-        CompletableFuture<List<Manifest>> all = CompletableFuture.completedFuture(new ArrayList<>());
-        for (Descriptor child : root.manifests()) {
-            all = all.thenCombine(child(registry, repository, root, child), (before, tree) -> {
-                before.addAll(tree.manifests);
-                return before;
-            });
-        }
-        return all.thenApply(before -> {
-            before.add(root);
-            return new ImageTree(before);
+        var children = root.manifests().stream().map(child -> child(registry, repository, root, child));
+        return Futures.all(children.toList()).thenApply(trees -> {
+            List<Manifest> all = new ArrayList<>();
+            trees.forEach(tree -> all.addAll(tree.manifests));
+            all.add(root);
+            return new ImageTree(all);
         });
     }
 

@@ -27,11 +27,6 @@ public record ImageVerification(Digest digest, List<String> missing) {
         missing = List.copyOf(missing);
     }
 
-    /** Whether the registry has all of it. */
-    public boolean whole() {
-        return missing.isEmpty();
-    }
-
     /** Asks a registry. @return fails with {@link HttpFailure} where it does not answer */
     public static CompletableFuture<ImageVerification> of(Registry registry, String repository, Digest digest) {
         return of(registry, registry, repository, digest);

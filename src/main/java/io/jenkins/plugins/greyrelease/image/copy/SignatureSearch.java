@@ -14,19 +14,9 @@ import java.util.concurrent.CompletableFuture;
  * Sigstore bundle may be an attestation, a tag may stand for the signature of another image, and lists that cosign
  * keeps under tags name no kind. Who signed is not checked.
  */
-public final class SignatureSearch {
+public record SignatureSearch(Registry registry, String repository, Digest image) {
     /** Signatures have some KB, with their certificates; only attestations are larger. */
     private static final long LONGEST = 4 << 20;
-
-    private final Registry registry;
-    private final String repository;
-    private final Digest image;
-
-    private SignatureSearch(Registry registry, String repository, Digest image) {
-        this.registry = registry;
-        this.repository = repository;
-        this.image = image;
-    }
 
     /** @return fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure} if the registry does not answer */
     public static CompletableFuture<Boolean> of(Registry registry, String repository, Digest image) {

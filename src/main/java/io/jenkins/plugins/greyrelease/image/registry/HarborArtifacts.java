@@ -10,7 +10,13 @@ import java.util.concurrent.CompletableFuture;
  * What a Harbor has, by its own API. Its projects can bar images that are not scanned or signed yet; then nobody can
  * pull them, not even who has just pushed them, and this is the only way to know that they are there.
  */
-public record HarborArtifacts(RegistryRequests endpoint) {
+public final class HarborArtifacts {
+    private final RegistryRequests endpoint;
+
+    HarborArtifacts(RegistryRequests endpoint) {
+        this.endpoint = endpoint;
+    }
+
     /** Where an artifact is below {@code /api/v2.0/}. Harbor wants the slashes of a repository encoded twice. */
     public static String path(String repository, String reference) {
         int slash = repository.indexOf('/');

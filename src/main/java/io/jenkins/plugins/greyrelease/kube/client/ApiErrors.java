@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Redaction;
 import java.io.EOFException;
 import java.io.IOException;
@@ -52,7 +53,8 @@ record ApiErrors(String cluster) {
 
     /** The exception for a refused call whose answer has no {@code Status}. */
     KubeException refusal(ApiCall call, int code, String words) {
-        return new KubeException(cluster, call.doing(), reason(call, code, ObjectCodec.object(), words), code, words);
+        return new KubeException(
+                cluster, call.doing(), reason(call, code, Json.createObjectNode(), words), code, words);
     }
 
     /** The same for a login that was refused, with what to do. */
@@ -185,10 +187,10 @@ record ApiErrors(String cluster) {
     private static JsonNode status(byte[] body) {
         try {
             JsonNode tree = ObjectCodec.parsed(body);
-            return tree != null && tree.path("kind").asText().equals("Status") ? tree : ObjectCodec.object();
+            return tree != null && tree.path("kind").asText().equals("Status") ? tree : Json.createObjectNode();
         } catch (IOException e) {
             // plain text, or the page of a proxy
-            return ObjectCodec.object();
+            return Json.createObjectNode();
         }
     }
 

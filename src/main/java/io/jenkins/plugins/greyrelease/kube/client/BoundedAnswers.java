@@ -13,17 +13,12 @@ import okio.Okio;
 /**
  * Cancels answers that are longer than any API server's, because answers are read into memory. Counts uncompressed
  * bytes. Does not limit watches and logs, see {@link LineStream}.
+ *
+ * @param most bytes of an answer
  */
-final class BoundedAnswers implements Interceptor {
+record BoundedAnswers(long most) implements Interceptor {
     /** Twice what 5,000 pods of 25 KB take, all in one list. */
     static final long MOST = 256L << 20;
-
-    private final long most;
-
-    /** @param most bytes of an answer */
-    BoundedAnswers(long most) {
-        this.most = most;
-    }
 
     /** The answer is too long to hold in memory. */
     static final class TooLongException extends IOException {

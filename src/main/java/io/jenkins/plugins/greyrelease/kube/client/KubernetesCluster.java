@@ -19,6 +19,7 @@ import io.jenkins.plugins.greyrelease.kube.Watch;
 import io.jenkins.plugins.greyrelease.kube.WatchListener;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -185,7 +186,7 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
     @Override
     public CompletableFuture<Void> evict(String namespace, String pod, DeleteOptions options) {
         ObjectNode eviction =
-                ObjectCodec.object().put("apiVersion", "policy/v1").put("kind", "Eviction");
+                Json.createObjectNode().put("apiVersion", "policy/v1").put("kind", "Eviction");
         eviction.putObject("metadata").put("name", pod).put("namespace", namespace);
         eviction.set("deleteOptions", body(options));
         ApiCall call = ApiCall.of(
@@ -248,7 +249,7 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
 
     private static ObjectNode body(DeleteOptions options) {
         String policy = options.propagation().name();
-        ObjectNode body = ObjectCodec.object()
+        ObjectNode body = Json.createObjectNode()
                 .put("apiVersion", "v1")
                 .put("kind", "DeleteOptions")
                 .put("propagationPolicy", policy.charAt(0) + policy.substring(1).toLowerCase(Locale.ROOT));

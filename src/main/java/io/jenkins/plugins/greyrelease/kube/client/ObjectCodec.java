@@ -34,10 +34,6 @@ final class ObjectCodec {
 
     private ObjectCodec() {}
 
-    static ObjectNode object() {
-        return MAPPER.createObjectNode();
-    }
-
     static String text(Object value) {
         try {
             return MAPPER.writeValueAsString(value);

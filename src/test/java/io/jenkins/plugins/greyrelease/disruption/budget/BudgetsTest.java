@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.disruption.budget;
 
 import static io.jenkins.plugins.greyrelease.disruption.Given.app;
 import static io.jenkins.plugins.greyrelease.disruption.Given.budget;
-import static io.jenkins.plugins.greyrelease.disruption.Given.deployment;
 import static io.jenkins.plugins.greyrelease.disruption.Given.pod;
 import static io.jenkins.plugins.greyrelease.disruption.budget.BudgetTerms.maxUnavailable;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +25,7 @@ class BudgetsTest {
     }
 
     @Test
-    void findsTheBudgetsOverAPodAndOverADeployment() {
+    void findsTheBudgetsOverAPod() {
         LabelSelector shops = new LabelSelectorBuilder()
                 .addToMatchExpressions(new LabelSelectorRequirement("app", "In", List.of("cart", "web")))
                 .build();
@@ -34,8 +33,8 @@ class BudgetsTest {
                 List.of(budget("web", "web", ONE), budget("shops", shops, ONE), budget("cart", "cart", ONE)));
 
         assertThat(names(budgets.over(pod("cart-1", app("cart"))))).containsExactly("cart", "shops");
-        assertThat(names(budgets.over(deployment("web", 3)))).containsExactly("shops", "web");
-        assertThat(budgets.over(deployment("mail", 3))).isEmpty();
+        assertThat(names(budgets.over(pod("web-1", app("web"))))).containsExactly("shops", "web");
+        assertThat(budgets.over(pod("mail-1", app("mail")))).isEmpty();
     }
 
     @Test
@@ -77,7 +76,7 @@ class BudgetsTest {
                 .addToMatchExpressions(new LabelSelectorRequirement("app", "Like", List.of("cart")))
                 .build();
 
-        assertThat(Budgets.of(List.of(budget("odd", wrong, ONE))).over(deployment("cart", 1)))
+        assertThat(Budgets.of(List.of(budget("odd", wrong, ONE))).over(pod("cart-1", app("cart"))))
                 .isEmpty();
     }
 

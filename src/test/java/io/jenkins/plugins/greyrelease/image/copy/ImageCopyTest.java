@@ -94,7 +94,7 @@ class ImageCopyTest {
         CopyResult second = copy(tagged());
         assertThat(second.present()).isGreaterThanOrEqualTo(3);
         assertThat(stage.traffic(gd9).up()).isEqualTo(second.bytes()).isLessThan(image.size());
-        assertThat(proof(gd9).whole()).isTrue();
+        assertThat(proof(gd9).missing()).isEmpty();
     }
 
     @Test
@@ -104,7 +104,7 @@ class ImageCopyTest {
         assertThat(copied.mounted()).isEqualTo(6);
         assertThat(copied.bytes()).isZero();
         assertThat(stage.traffic(gd9).up()).isZero();
-        assertThat(proof(gd9).whole()).isTrue();
+        assertThat(proof(gd9).missing()).isEmpty();
     }
 
     @Test
@@ -115,7 +115,7 @@ class ImageCopyTest {
         CopyResult copied = copy(new CopyTask(REPO, digest, List.of(), List.of("base/java"), false));
         assertThat(copied.mounted()).isZero();
         assertThat(copied.bytes()).isEqualTo(image.size());
-        assertThat(proof(gd9).whole()).isTrue();
+        assertThat(proof(gd9).missing()).isEmpty();
     }
 
     @Test
