@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.approval.ApproverDirectory;
 import io.jenkins.plugins.greyrelease.approval.Vote;
 import io.jenkins.plugins.greyrelease.pipeline.plugin.AnyoneMayApprove;
 import io.jenkins.plugins.greyrelease.pipeline.spi.InputGate;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalRun;
 import io.jenkins.plugins.greyrelease.step.approval.TicketVotes;
 import io.jenkins.plugins.greyrelease.step.approval.VoteRequest;
@@ -89,7 +90,7 @@ final class ApprovalAnswers {
                     || approval.outcome() instanceof ApprovalOutcome.Open open
                             && open.opens().isPresent();
             if (!approval.outcome().closed() && !waits) {
-                run.withdraw("nobody is left who would vote: " + approval.words());
+                run.withdraw(Message.plain("nobody is left who would vote: " + approval.words()));
             }
         });
     }

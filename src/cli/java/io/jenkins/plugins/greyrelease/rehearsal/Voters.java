@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.approval.Account;
 import io.jenkins.plugins.greyrelease.approval.Approver;
 import io.jenkins.plugins.greyrelease.approval.ApproverDirectory;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,8 +89,8 @@ public record Voters(Optional<String> startedBy, List<Voter> voters) implements 
     }
 
     @Override
-    public Optional<String> involved(String person) {
-        return startedBy.filter(person::equals).map(who -> "started the run");
+    public Optional<Message> involved(String person) {
+        return startedBy.filter(person::equals).map(who -> Message.of("briefing.started-run", "started the run"));
     }
 
     @Override

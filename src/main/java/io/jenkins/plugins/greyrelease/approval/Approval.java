@@ -83,8 +83,8 @@ public record Approval(
                             "approval.vote-after-end",
                             "{0} ({1}), too late: it is {2}",
                             vote.message(),
-                            vote.from(),
-                            outcome.name()));
+                            Vote.origin(vote.from()),
+                            outcome.title()));
         }
         VoteCounter count = new VoteCounter(rules, ballot, people);
         Optional<Message> objection = late(vote.at()) ? Optional.of(TOO_LATE) : count.objection(vote);
@@ -95,13 +95,13 @@ public record Approval(
         Approval cast = new Approval(id, message, rules, ballot, asked, deadline, shown, all, notes, outcome)
                 .look(vote.at(), people);
         Message what = vote.comment().isBlank()
-                ? Message.of("approval.vote", "{0} ({1})", vote.message(), vote.from())
+                ? Message.of("approval.vote", "{0} ({1})", vote.message(), Vote.origin(vote.from()))
                 : Message.of(
                         "approval.vote-with-comment",
                         "{0}, \"{1}\" ({2})",
                         vote.message(),
                         vote.comment(),
-                        vote.from());
+                        Vote.origin(vote.from()));
         Message note = objection
                 .map(why -> notCounted(what, why))
                 .orElseGet(() -> cast.withState(
@@ -124,8 +124,8 @@ public record Approval(
     }
 
     /** Why one more person than the quorum has to say yes, in words; empty: the quorum is enough. */
-    public Optional<String> oneMore(ApproverDirectory people) {
-        return new VoteCounter(rules, ballot, people).oneMore().map(Message::text);
+    public Optional<Message> oneMore(ApproverDirectory people) {
+        return new VoteCounter(rules, ballot, people).oneMore();
     }
 
     /** Whether the votes are sufficient, and only the release window is still closed. */
@@ -229,7 +229,7 @@ public record Approval(
                         "approval.vote-withdrawn",
                         "the vote of {0} ({1}) was taken back: {2}",
                         back.get(0).person(),
-                        from,
+                        Vote.origin(from),
                         why)));
     }
 
@@ -248,7 +248,7 @@ public record Approval(
     }
 
     /** Nobody waits for it any more. */
-    public Approval withdrawn(String why, Instant at) {
+    public Approval withdrawn(Message why, Instant at) {
         if (outcome.closed()) {
             return this;
         }
@@ -314,7 +314,7 @@ public record Approval(
     }
 
     private Message withState(Message note) {
-        return outcome.closed() ? note : Message.of("approval.with-state", "{0}: {1}", note, state());
+        return outcome.closed() ? note : note.with(state());
     }
 
     private static Message state(ApprovalOutcome of) {

@@ -90,7 +90,10 @@ public final class ApprovalJson {
         } else if (outcome instanceof ApprovalOutcome.TimedOut out) {
             node.put("yes", out.yes()).put("quorum", out.quorum());
         } else if (outcome instanceof ApprovalOutcome.Withdrawn withdrawn) {
-            node.put("why", withdrawn.why());
+            node.put("why", withdrawn.why().text());
+            if (!withdrawn.why().code().isEmpty()) {
+                node.set("message", withdrawn.why().json());
+            }
         } else {
             ApprovalOutcome.Open open = (ApprovalOutcome.Open) outcome;
             node.put("yes", open.yes()).put("quorum", open.quorum());
@@ -194,7 +197,8 @@ public final class ApprovalJson {
             case "approved" -> new ApprovalOutcome.Approved(texts(node.path("by")));
             case "rejected" -> new ApprovalOutcome.Rejected(readVote(node.path("vote")));
             case "timed-out" -> new ApprovalOutcome.TimedOut(yes, quorum);
-            case "withdrawn" -> new ApprovalOutcome.Withdrawn(node.path("why").asText());
+            case "withdrawn" ->
+                new ApprovalOutcome.Withdrawn(Message.read(node.path(node.has("message") ? "message" : "why")));
             case "open" ->
                 new ApprovalOutcome.Open(yes, quorum, text(node, "opens").map(Instant::parse));
             default -> throw new IllegalArgumentException("an approval's outcome cannot be '" + name + "'");

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.approval;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,17 @@ public sealed interface ApprovalOutcome {
 
     /** One word for records: {@code open}, {@code approved}, {@code rejected}, {@code timed-out}, {@code withdrawn}. */
     String name();
+
+    /** The name as a message. */
+    default Message title() {
+        return switch (name()) {
+            case "approved" -> Message.of("approval.is-approved", "approved");
+            case "rejected" -> Message.of("approval.is-rejected", "rejected");
+            case "timed-out" -> Message.of("approval.is-timed-out", "timed-out");
+            case "withdrawn" -> Message.of("approval.is-withdrawn", "withdrawn");
+            default -> Message.plain(name());
+        };
+    }
 
     /** Whether nothing can change it any more. */
     default boolean closed() {
@@ -67,7 +79,7 @@ public sealed interface ApprovalOutcome {
     }
 
     /** Nobody waits for it any more. @param why in words */
-    record Withdrawn(String why) implements ApprovalOutcome {
+    record Withdrawn(Message why) implements ApprovalOutcome {
         @Override
         public String name() {
             return "withdrawn";

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.approval;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,10 +24,10 @@ public interface ApproverDirectory {
     }
 
     /** What a person has to do with the change, such as {@code started the run}; empty: nothing that is known. */
-    Optional<String> involved(String person);
+    Optional<Message> involved(String person);
 
     /** Why somebody may have to do with the change of whom {@link #involved} knows nothing, in words; empty: nobody. */
-    default List<String> unknownAuthors() {
+    default List<Message> unknownAuthors() {
         return List.of();
     }
 

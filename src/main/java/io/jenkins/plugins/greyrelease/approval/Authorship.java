@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param users what each did, by their ids
  * @param unknown why somebody else may have written part of it, in words; empty: these are all
  */
-public record Authorship(Map<String, String> users, List<String> unknown) {
+public record Authorship(Map<String, Message> users, List<Message> unknown) {
     /** Accounts by which platforms commit what people merge there. */
     private static final Set<String> PLATFORMS = Set.of("noreply@github.com");
 
@@ -36,18 +36,17 @@ public record Authorship(Map<String, String> users, List<String> unknown) {
 
     /** @param known who a person in a commit is here */
     public static Authorship of(SourceHistory trail, Function<CommitAuthor, Identity> known) {
-        Map<String, String> users = new LinkedHashMap<>();
-        Set<String> unknown = new LinkedHashSet<>();
+        Map<String, Message> users = new LinkedHashMap<>();
+        Set<Message> unknown = new LinkedHashSet<>();
         for (CommitHistory checkout : trail.checkouts()) {
             for (Commit commit : fresh(checkout, trail, unknown)) {
                 for (CommitAuthor person : people(commit)) {
                     Identity who = known.apply(person);
                     who.users()
                             .forEach(user -> users.putIfAbsent(
-                                    user, Message.english("briefing.committed", "committed {0}", brief(commit.id()))));
+                                    user, Message.of("briefing.committed", "committed {0}", brief(commit.id()))));
                     if (!who.sure()) {
-                        unknown.add(Message.english(
-                                "briefing.unknown-author", "{0} is no known user here", person.words()));
+                        unknown.add(Message.of("briefing.unknown-author", "{0} is no known user here", person.words()));
                     }
                 }
             }
@@ -59,17 +58,17 @@ public record Authorship(Map<String, String> users, List<String> unknown) {
             trail.made()
                     .filter(commit -> !trail.running().contains(commit))
                     .filter(commit -> trail.checkouts().stream().noneMatch(checkout -> checkout.has(commit)))
-                    .ifPresent(commit -> unknown.add("the image was made from commit " + brief(commit)
-                            + ", which was checked out neither in this run nor in one that started it"));
+                    .ifPresent(commit -> unknown.add(Message.plain("the image was made from commit " + brief(commit)
+                            + ", which was checked out neither in this run nor in one that started it")));
         }
         return new Authorship(users, List.copyOf(unknown));
     }
 
     /** The commits that do not run yet; of a checkout that cannot tell, its newest one. */
-    private static List<Commit> fresh(CommitHistory checkout, SourceHistory trail, Set<String> unknown) {
+    private static List<Commit> fresh(CommitHistory checkout, SourceHistory trail, Set<Message> unknown) {
         if (!checkout.problem().isEmpty() || checkout.commits().isEmpty()) {
-            unknown.add("the commits of " + name(checkout) + " could not be read"
-                    + (checkout.problem().isEmpty() ? "" : ": " + checkout.problem()));
+            unknown.add(Message.plain("the commits of " + name(checkout) + " could not be read"
+                    + (checkout.problem().isEmpty() ? "" : ": " + checkout.problem())));
             return List.of();
         }
         List<String> before = trail.running().stream().filter(checkout::has).toList();
@@ -79,7 +78,7 @@ public record Authorship(Map<String, String> users, List<String> unknown) {
                 CommitHistory.Since since = checkout.since(each);
                 fresh.addAll(since.commits());
                 if (!since.unknown().isEmpty()) {
-                    unknown.add(since.unknown());
+                    unknown.add(Message.plain(since.unknown()));
                 }
             }
             return new ArrayList<>(fresh);
@@ -91,23 +90,24 @@ public record Authorship(Map<String, String> users, List<String> unknown) {
                     .filter(commit -> ids.contains(commit.id()))
                     .toList();
         }
-        unknown.add("which commit of " + name(checkout) + " runs now is not known"
-                + (trail.running().isEmpty() ? "" : ", or not in the checkout: " + checkout.cut()));
+        unknown.add(Message.plain("which commit of " + name(checkout) + " runs now is not known"
+                + (trail.running().isEmpty() ? "" : ", or not in the checkout: " + checkout.cut())));
         return checkout.commits().subList(0, 1);
     }
 
     /** Without a checkout of Git's, what Jenkins has of another version control counts. */
-    private static void logged(SourceHistory trail, Map<String, String> users, Set<String> unknown) {
+    private static void logged(SourceHistory trail, Map<String, Message> users, Set<Message> unknown) {
         List<LoggedCommit> logged = trail.logged().orElse(List.of());
         if (logged.isEmpty()) {
-            unknown.add("what is released was checked out neither in this run nor in one that started it");
+            unknown.add(
+                    Message.plain("what is released was checked out neither in this run nor in one that started it"));
         }
         for (LoggedCommit commit : logged) {
             commit.user()
                     .ifPresentOrElse(
                             user -> users.putIfAbsent(
-                                    user, Message.english("briefing.committed", "committed {0}", brief(commit.id()))),
-                            () -> unknown.add(Message.english(
+                                    user, Message.of("briefing.committed", "committed {0}", brief(commit.id()))),
+                            () -> unknown.add(Message.of(
                                     "briefing.unknown-author",
                                     "{0} is no known user here",
                                     "who committed " + brief(commit.id()))));

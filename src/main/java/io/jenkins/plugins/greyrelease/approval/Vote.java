@@ -17,6 +17,20 @@ public record Vote(String person, boolean yes, Instant at, String comment, Strin
     /** Characters of a comment: the record of a release keeps all of them, and has little room. */
     public static final int LONGEST_COMMENT = 2000;
 
+    /** Values of {@link #from} are stored, and identify a vote: never reword them. */
+    public static final String PAGE = "page";
+
+    /** Followed by the id of the click. */
+    public static final String SLACK_CLICK = "Slack, click ";
+
+    /** A value of {@link #from} as a message. */
+    public static Message origin(String from) {
+        if (from.startsWith(SLACK_CLICK)) {
+            return Message.of("approval.from-slack", "Slack, click {0}", from.substring(SLACK_CLICK.length()));
+        }
+        return from.equals(PAGE) ? Message.of("approval.from-page", "page") : Message.plain(from);
+    }
+
     /** A comment that was given where nobody can be told that it is too long. */
     public static String shortened(String comment) {
         return comment.length() <= LONGEST_COMMENT

@@ -58,18 +58,20 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
 
     /** Why that is so, in words; empty: the quorum is enough. */
     Optional<Message> oneMore() {
-        List<String> unknown = rules.separateDuties() ? people.unknownAuthors() : List.of();
+        List<Message> unknown = rules.separateDuties() ? people.unknownAuthors() : List.of();
         if (unknown.isEmpty()) {
             return Optional.empty();
         }
         int more = unknown.size() - MOST_REASONS;
-        Message reasons = Message.plain(String.join("; ", unknown.subList(0, Math.min(MOST_REASONS, unknown.size())))
-                + (more > 0 ? "; " + Message.english("briefing.more", "and {0} more", more) : ""));
+        List<Message> reasons = new ArrayList<>(unknown.subList(0, Math.min(MOST_REASONS, unknown.size())));
+        if (more > 0) {
+            reasons.add(Message.of("briefing.more", "and {0} more", more));
+        }
         return Optional.of(Message.of(
                 "approval.one-more",
                 "one more person than the quorum of {0} has to say yes, since not all authors are known: {1}",
                 rules.quorum(),
-                reasons));
+                Message.list(reasons)));
     }
 
     /** Why a vote does not count now; empty: it does. */
@@ -86,7 +88,7 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
         if (!entitled(vote.person())) {
             return Optional.of(Message.of("approval.not-approver", "{0} is not among the approvers", vote.person()));
         }
-        Optional<String> involved = rules.separateDuties() ? people.involved(vote.person()) : Optional.empty();
+        Optional<Message> involved = rules.separateDuties() ? people.involved(vote.person()) : Optional.empty();
         if (involved.isPresent()) {
             return Optional.of(
                     Message.of("approval.involved", "{0} {1}, and duties are separate", vote.person(), involved.get()));

@@ -56,8 +56,13 @@ public record VoteSubject(String release, String app, String plan, String image,
 
     /** For people: {@code batch 1/3 of cart in gd9-a, image …, plan 3f9a0b12c4d5}; empty outside of a release. */
     public String words() {
+        return message().text();
+    }
+
+    /** The same as a message. */
+    public Message message() {
         return ofRelease()
-                ? Message.english(
+                ? Message.of(
                         "briefing.subject",
                         "batch {0} of {1} in {2}, image {3}, plan {4}",
                         batch,
@@ -65,7 +70,7 @@ public record VoteSubject(String release, String app, String plan, String image,
                         clusters(),
                         image,
                         plan.substring(0, Math.min(12, plan.length())))
-                : "";
+                : Message.NONE;
     }
 
     private String clusters() {

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.kube;
 
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -47,6 +48,7 @@ public final class KubeException extends RuntimeException {
     private final Reason reason;
     private final int status;
     private final String cluster;
+    private final String doing;
     private final String answer;
     private final transient Duration retryAfter;
 
@@ -66,20 +68,30 @@ public final class KubeException extends RuntimeException {
         // Conflicts and missing objects are everyday answers. Their stack trace costs more than the call, and says less
         // than the message.
         super(
-                "cluster " + cluster + ": " + doing + ": " + (status == 0 ? "" : status + " ") + answer,
+                "cluster " + cluster + ": " + words(doing, status, answer),
                 null,
                 true,
                 reason != Reason.CONFLICT && reason != Reason.NOT_FOUND);
         this.reason = reason;
         this.status = status;
         this.cluster = cluster;
+        this.doing = doing;
         this.answer = answer;
         this.retryAfter = retryAfter;
     }
 
     /** The message without the name of the cluster. */
     public String words() {
-        return getMessage().substring(("cluster " + cluster + ": ").length());
+        return words(doing, status, answer);
+    }
+
+    /** The message with a code. */
+    public Message message() {
+        return Message.of("release.in-cluster", "cluster {0}: {1}", cluster, words());
+    }
+
+    private static String words(String doing, int status, String answer) {
+        return doing + ": " + (status == 0 ? "" : status + " ") + answer;
     }
 
     /** The port's own exception; any other is an error in this program and comes out as SERVER_ERROR with its text. */

@@ -87,7 +87,8 @@ public record ReleaseTimeline(
                         picture.image(),
                         now.course(),
                         now.state(),
-                        picture.clusters())
+                        picture.clusters(),
+                        now.message())
                 : now;
     }
 

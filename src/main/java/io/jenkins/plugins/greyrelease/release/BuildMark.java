@@ -24,19 +24,19 @@ public record BuildMark(String result, String source) implements Serializable {
      *
      * @param release empty after a restart, until it has resumed
      */
-    public String warning(Optional<Release> release) {
+    public Message warning(Optional<Release> release) {
         return release.map(known -> known.failsOnUnstable()
-                        ? Message.english(
+                        ? Message.of(
                                 "briefing.marked-fails",
                                 "warning: {0} marked the build as {1} in this check, so the check fails even if you approve",
                                 source,
                                 result)
-                        : Message.english(
+                        : Message.of(
                                 "briefing.marked-continues",
                                 "warning: {0} marked the build as {1} in this check; if you approve, the release continues",
                                 source,
                                 result))
-                .orElse(Message.english(
+                .orElse(Message.of(
                         "briefing.marked", "warning: {0} marked the build as {1} in this check", source, result));
     }
 }

@@ -81,7 +81,7 @@ public interface Release {
      * What differs in the pod template from the version before, one line for each field. Only images and resources are
      * shown with their values. Empty until preflight has passed. Thread-safe.
      */
-    List<String> changes();
+    List<Message> changes();
 
     /**
      * The lines in which new configuration differs from the one before, without secrets. Empty until preflight has

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.release;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.Locale;
 
@@ -11,18 +12,29 @@ import java.util.Locale;
  * @param image what was released, as resolved
  * @param planHash the plan's hash
  * @param clusters how each cluster ended, in the release's order
- * @param reason why it is not simply released; empty otherwise
+ * @param message why it is not simply released; empty otherwise
  */
 public record ReleaseResult(
-        String release, Outcome outcome, String image, String planHash, List<ClusterResult> clusters, String reason) {
+        String release, Outcome outcome, String image, String planHash, List<ClusterResult> clusters, Message message) {
 
     public ReleaseResult {
         clusters = List.copyOf(clusters);
     }
 
+    /** The message in English. */
+    public String reason() {
+        return message.text();
+    }
+
     /** The same result for a release that a newer one superseded. */
     public ReleaseResult superseded() {
-        return new ReleaseResult(release, Outcome.SUPERSEDED, image, planHash, clusters, "a newer release took over");
+        return new ReleaseResult(
+                release,
+                Outcome.SUPERSEDED,
+                image,
+                planHash,
+                clusters,
+                Message.of("release.superseded", "a newer release took over"));
     }
 
     /** The end of the whole. */

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.release;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 
 /**
@@ -13,6 +14,7 @@ import java.util.List;
  * @param course where it goes
  * @param state the same in whole sentences: why it is paused and what the choices are, why it rolls back, how it ended
  * @param clusters in the release's order
+ * @param message the state with its code; plain text in the timelines of earlier versions
  */
 public record ReleaseStatus(
         String release,
@@ -21,9 +23,12 @@ public record ReleaseStatus(
         String image,
         Course course,
         String state,
-        List<ClusterPicture> clusters) {
+        List<ClusterPicture> clusters,
+        Message message) {
+
     public ReleaseStatus {
         clusters = List.copyOf(clusters);
+        message = message == null ? Message.plain(state) : message;
     }
 
     /** Where a release goes. */
@@ -73,6 +78,7 @@ public record ReleaseStatus(
      * @param paused whether the release does not go on there: it is paused, the cluster does not answer, or a person
      *     has to do something
      * @param routed the share of requests, 0 to 1, that routes send to the new version; null: each pod gets the same
+     * @param message the standing with its code; plain text in the timelines of earlier versions
      */
     public record ClusterPicture(
             String cluster,
@@ -86,5 +92,10 @@ public record ReleaseStatus(
             Part part,
             String standing,
             boolean paused,
-            @JsonInclude(JsonInclude.Include.NON_NULL) Double routed) {}
+            @JsonInclude(JsonInclude.Include.NON_NULL) Double routed,
+            Message message) {
+        public ClusterPicture {
+            message = message == null ? Message.plain(standing) : message;
+        }
+    }
 }

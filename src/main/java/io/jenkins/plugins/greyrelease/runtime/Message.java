@@ -2,6 +2,8 @@ package io.jenkins.plugins.greyrelease.runtime;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -48,15 +50,8 @@ public record Message(String code, List<Message> args, String text) {
      * @param args messages, or values that are shown as they are
      */
     public static Message of(String code, String english, Object... args) {
-        List<Message> all = Arrays.stream(args)
-                .map(each -> each instanceof Message message ? message : plain(String.valueOf(each)))
-                .toList();
+        List<Message> all = Arrays.stream(args).map(Message::from).toList();
         return new Message(code, all, format(english, all));
-    }
-
-    /** The English text of a message that has to be passed on as a string. */
-    public static String english(String code, String english, Object... args) {
-        return of(code, english, args).text;
     }
 
     /** Creates a message and returns it {@link #shown}. */
@@ -79,14 +74,47 @@ public record Message(String code, List<Message> args, String text) {
         return READER.get().apply(this);
     }
 
+    /** A message unchanged, any other value as plain text. */
+    public static Message from(Object value) {
+        return value instanceof Message message ? message : plain(String.valueOf(value));
+    }
+
     /** Text without a code. */
     public static Message plain(String text) {
         return new Message("", List.of(), text);
     }
 
+    /** Texts without a code. */
+    public static List<Message> plain(List<String> texts) {
+        return texts.stream().map(Message::plain).toList();
+    }
+
+    /** The English texts. */
+    public static List<String> texts(List<Message> messages) {
+        return messages.stream().map(Message::text).toList();
+    }
+
     /** An argument that names the user, or the part of Jenkins, that caused the event. */
     public static Message actor(String name) {
         return new Message(ACTOR, List.of(), name);
+    }
+
+    /** Joins messages with semicolons. Halving keeps the nesting shallow for a large fleet. */
+    public static Message list(List<Message> parts) {
+        if (parts.size() < 2) {
+            return parts.isEmpty() ? NONE : parts.get(0);
+        }
+        int half = parts.size() / 2;
+        return Message.of("list", "{0}; {1}", list(parts.subList(0, half)), list(parts.subList(half, parts.size())));
+    }
+
+    /** This message, followed by a colon and the detail unless that is empty. */
+    public Message with(Message detail) {
+        return detail.isEmpty() ? this : Message.of("approval.with-state", "{0}: {1}", this, detail);
+    }
+
+    public boolean isEmpty() {
+        return text.isEmpty();
     }
 
     /** Replaces the placeholders of a template. */
@@ -139,6 +167,20 @@ public record Message(String code, List<Message> args, String text) {
         List<Message> args = new ArrayList<>();
         node.path("args").forEach(each -> args.add(read(each)));
         return new Message(node.path("code").asText(), args, (node.isObject() ? node.path("text") : node).asText());
+    }
+
+    /** Messages as one string, for classes that Jenkins stores: it cannot store records. */
+    public static String store(List<Message> messages) {
+        return Json.valueToTree(messages).toString();
+    }
+
+    /** Reads what {@link #store} wrote. If that is null, returns the texts that an earlier version stored instead. */
+    public static List<Message> load(String stored, List<String> texts) {
+        try {
+            return stored == null ? plain(texts) : Json.readValue(stored, new TypeReference<List<Message>>() {});
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("stored messages are not valid JSON", e);
+        }
     }
 
     @Override

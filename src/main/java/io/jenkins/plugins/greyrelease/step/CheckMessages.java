@@ -52,7 +52,7 @@ public final class CheckMessages {
                 result.image(),
                 result.planHash(),
                 result.clusters(),
-                restored(result.reason()));
+                result.message().map(this::restored));
     }
 
     /** The event with the message of the last failed check, for the log of the run. */

@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.manifest.ManifestException;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,12 +13,16 @@ import java.util.Map;
  * How a step ended.
  *
  * @param status what the outcome means for the run
- * @param message why, if it is not a success; empty otherwise
+ * @param reason why, if it is not a success; empty otherwise
  * @param returned what the step returns: maps, lists, strings, integers and booleans only
  * @param unreachable whether work is missing only because a cluster could not be reached. The status decides the build
  *     result, but the exit code is then the one for an open step
  */
-public record StepOutcome(Status status, String message, Object returned, boolean unreachable) {
+public record StepOutcome(Status status, Message reason, Object returned, boolean unreachable) {
+
+    public StepOutcome(Status status, String message, Object returned, boolean unreachable) {
+        this(status, Message.plain(message), returned, unreachable);
+    }
 
     public StepOutcome(Status status, String message, Object returned) {
         this(status, message, returned, false);
@@ -26,6 +31,11 @@ public record StepOutcome(Status status, String message, Object returned, boolea
     /** The outcome of a step that did its work in some clusters and could not reach the others. */
     public static StepOutcome partial(String message, Object returned) {
         return new StepOutcome(Status.UNSTABLE, message, returned, true);
+    }
+
+    /** The reason in English. */
+    public String message() {
+        return reason.text();
     }
 
     /** Whether the step left work that running it again can finish. */

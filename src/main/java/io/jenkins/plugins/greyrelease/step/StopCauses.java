@@ -1,9 +1,11 @@
 package io.jenkins.plugins.greyrelease.step;
 
-import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Optional;
 
-/** Turns Jenkins' descriptions of interruptions, which are sentences, into nouns that can follow "stopped by". */
+/**
+ * Turns Jenkins' descriptions of interruptions, which are sentences, into nouns that can follow "stopped by". The nouns
+ * are stored in place of a user's name and are translated by {@code sentences.yaml}: never reword them.
+ */
 public final class StopCauses {
     /** The description with which a release interrupts its own block. */
     public static final String CHECK_NOT_NEEDED = "nothing depends on this check any more";
@@ -16,17 +18,14 @@ public final class StopCauses {
     /** The noun for a description; empty if the description is not a known one. */
     public static Optional<String> noun(String description) {
         if (description.startsWith(FAILED_BRANCH)) {
-            return Optional.of(Message.english(
-                    "status.failed-branch",
-                    "the failure of parallel branch {0}",
-                    "'" + description.substring(FAILED_BRANCH.length()) + "'"));
+            return Optional.of(
+                    "the failure of parallel branch '" + description.substring(FAILED_BRANCH.length()) + "'");
         }
         if (description.startsWith(SUPERSEDED)) {
-            return Optional.of(Message.english(
-                    "status.newer-build", "the newer build {0}", description.substring(SUPERSEDED.length())));
+            return Optional.of("the newer build " + description.substring(SUPERSEDED.length()));
         }
         return switch (description) {
-            case "Timeout has been exceeded" -> Optional.of(Message.english("status.timeout", "a timeout"));
+            case "Timeout has been exceeded" -> Optional.of("a timeout");
             case CHECK_NOT_NEEDED -> Optional.of("the enclosing step");
             default -> Optional.empty();
         };

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.approval;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -230,10 +231,10 @@ class ApprovalTest {
 
     @Test
     void whatIsClosedStaysAndLateVotesAreNoted() {
-        Approval withdrawn = ask(two()).withdrawn("the run was stopped", town.now);
+        Approval withdrawn = ask(two()).withdrawn(Message.plain("the run was stopped"), town.now);
         Approval voted = withdrawn.vote(town.yes("alice", FIRST), town).rebound(SECOND, town.now);
 
-        assertThat(voted.outcome()).isEqualTo(new ApprovalOutcome.Withdrawn("the run was stopped"));
+        assertThat(voted.outcome()).isEqualTo(new ApprovalOutcome.Withdrawn(Message.plain("the run was stopped")));
         assertThat(notes(voted)).last().isEqualTo("alice said yes (page), too late: it is withdrawn");
     }
 
@@ -266,7 +267,7 @@ class ApprovalTest {
         List<Approval> all = List.of(
                 asked,
                 voted,
-                voted.withdrawn("gone", town.now),
+                voted.withdrawn(Message.of("briefing.step-stopped", "the step was stopped"), town.now),
                 voted.vote(town.no("bob", "no", SECOND), town),
                 voted.look(Town.DAWN.plus(Duration.ofHours(1)), town),
                 ask(two()).vote(town.yes("alice", FIRST), town).vote(town.yes("bob", FIRST), town));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jenkins.plugins.greyrelease.image.checkout.Commit;
 import io.jenkins.plugins.greyrelease.image.checkout.CommitAuthor;
 import io.jenkins.plugins.greyrelease.image.checkout.CommitHistory;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ class AuthorshipTest {
                 commit("c1", "bob", "c0"),
                 commit("c0", "carol"));
         assertThat(since("c1", history))
-                .isEqualTo(new Authorship(Map.of("eve", "committed c3", "alice", "committed c2"), List.of()));
+                .isEqualTo(new Authorship(Map.of("eve", committed("c3"), "alice", committed("c2")), List.of()));
         assertThat(since("c3", history)).as("the same once more").isEqualTo(new Authorship(Map.of(), List.of()));
     }
 
@@ -70,9 +71,9 @@ class AuthorshipTest {
     void ofASquashMergeThePlatformIsNoAuthorButAllWhoWroteItAre() {
         Commit squash = new Commit("c1", List.of("c0"), person("eve"), GITHUB, List.of(person("alice")));
         assertThat(since("c0", cart(squash, commit("c0", "bob"))))
-                .isEqualTo(new Authorship(Map.of("eve", "committed c1", "alice", "committed c1"), List.of()));
+                .isEqualTo(new Authorship(Map.of("eve", committed("c1"), "alice", committed("c1")), List.of()));
         Commit nobodys = new Commit("c1", List.of("c0"), GITHUB, GITHUB, List.of());
-        assertThat(since("c0", cart(nobodys, commit("c0", "bob"))).unknown())
+        assertThat(Message.texts(since("c0", cart(nobodys, commit("c0", "bob"))).unknown()))
                 .containsExactly("GitHub <noreply@github.com> is no known user here");
     }
 
@@ -81,7 +82,7 @@ class AuthorshipTest {
         Authorship found =
                 since("c0", cart(commit("c2", "Eve", "c1"), commit("c1", "alice", "c0"), commit("c0", "Bob")));
         assertThat(found.users()).containsOnlyKeys("alice");
-        assertThat(found.unknown()).containsExactly("Eve <Eve@corp.example> is no known user here");
+        assertThat(Message.texts(found.unknown())).containsExactly("Eve <Eve@corp.example> is no known user here");
     }
 
     @Test
@@ -90,20 +91,20 @@ class AuthorshipTest {
                 trail(List.of(cart(commit("c1", "eve", "c0"), commit("c0", "bob"))), List.of("c0"), Optional.empty());
         Authorship found = Authorship.of(trail, person -> new Identity(Set.of("eve", "evelyn"), false));
         assertThat(found.users()).containsOnlyKeys("eve", "evelyn");
-        assertThat(found.unknown()).containsExactly("eve <eve@corp.example> is no known user here");
+        assertThat(Message.texts(found.unknown())).containsExactly("eve <eve@corp.example> is no known user here");
     }
 
     @Test
     void whereTheCheckoutDoesNotReachBackOnlyTheNewestAuthorIsKnown() {
         Authorship found = since("c0", cart(commit("c2", "eve", "c1"), commit("c1", "alice", "c0")));
         assertThat(found.users()).containsOnlyKeys("eve");
-        assertThat(found.unknown())
+        assertThat(Message.texts(found.unknown()))
                 .containsExactly("which commit of " + SOURCE + " runs now is not known, or not in the checkout: the"
                         + " checkout of " + SOURCE + " is shallow and has only 2 commits");
         Authorship branch =
                 since("b", cart(commit("m", "lead", "b", "f"), commit("f", "eve", "e"), commit("b", "bob")));
         assertThat(branch.users()).containsOnlyKeys("eve");
-        assertThat(branch.unknown())
+        assertThat(Message.texts(branch.unknown()))
                 .as("a branch that is cut off")
                 .containsExactly("the checkout of " + SOURCE + " is shallow and has only 3 commits");
     }
@@ -121,8 +122,9 @@ class AuthorshipTest {
         CommitHistory history = cart(commit("c2", "eve", "c1"), commit("c1", "alice", "c0"), commit("c0", "bob"));
         List<LoggedCommit> logged = List.of(new LoggedCommit("c2", Optional.of("noreply")));
         assertThat(of(trail(List.of(history), List.of(), Optional.of(logged))))
-                .isEqualTo(new Authorship(Map.of("eve", "committed c2"), List.of()));
-        assertThat(of(trail(List.of(history), List.of(), Optional.empty())).unknown())
+                .isEqualTo(new Authorship(Map.of("eve", committed("c2")), List.of()));
+        assertThat(Message.texts(
+                        of(trail(List.of(history), List.of(), Optional.empty())).unknown()))
                 .containsExactly("which commit of " + SOURCE + " runs now is not known");
     }
 
@@ -132,15 +134,17 @@ class AuthorshipTest {
         List<CommitHistory> checkouts = List.of(history);
         assertThat(of(new SourceHistory(checkouts, List.of("c1"), Optional.empty(), Optional.of("x1"))))
                 .isEqualTo(new Authorship(
-                        Map.of("eve", "committed c2"),
-                        List.of("the image was made from commit x1, which was checked out neither in this run nor in"
-                                + " one that started it")));
-        assertThat(of(new SourceHistory(checkouts, List.of("c1", "x1"), Optional.empty(), Optional.of("x1")))
-                        .unknown())
+                        Map.of("eve", committed("c2")),
+                        List.of(Message.plain(
+                                "the image was made from commit x1, which was checked out neither in this run nor in"
+                                        + " one that started it"))));
+        assertThat(Message.texts(
+                        of(new SourceHistory(checkouts, List.of("c1", "x1"), Optional.empty(), Optional.of("x1")))
+                                .unknown()))
                 .as("what runs was made from the same")
                 .isEmpty();
-        assertThat(of(new SourceHistory(checkouts, List.of("c1"), Optional.empty(), Optional.of("c2")))
-                        .unknown())
+        assertThat(Message.texts(of(new SourceHistory(checkouts, List.of("c1"), Optional.empty(), Optional.of("c2")))
+                        .unknown()))
                 .isEmpty();
     }
 
@@ -150,15 +154,22 @@ class AuthorshipTest {
                 List.of(new LoggedCommit("12", Optional.of("eve")), new LoggedCommit("11", Optional.empty()));
         assertThat(of(trail(List.of(), List.of(), Optional.of(logged))))
                 .isEqualTo(new Authorship(
-                        Map.of("eve", "committed 12"), List.of("who committed 11 is no known user here")));
-        assertThat(of(trail(List.of(), List.of("c1"), Optional.empty())).unknown())
+                        Map.of("eve", committed("12")),
+                        List.of(Message.of(
+                                "briefing.unknown-author", "{0} is no known user here", "who committed 11"))));
+        assertThat(Message.texts(
+                        of(trail(List.of(), List.of("c1"), Optional.empty())).unknown()))
                 .containsExactly("what is released was checked out neither in this run nor in one that started it");
     }
 
     @Test
     void whatCouldNotBeReadIsSaid() {
         CommitHistory broken = new CommitHistory(SOURCE, "", List.of(), "the disk is gone");
-        assertThat(since("c0", broken).unknown())
+        assertThat(Message.texts(since("c0", broken).unknown()))
                 .containsExactly("the commits of " + SOURCE + " could not be read: the disk is gone");
+    }
+
+    private static Message committed(String id) {
+        return Message.of("briefing.committed", "committed {0}", id);
     }
 }

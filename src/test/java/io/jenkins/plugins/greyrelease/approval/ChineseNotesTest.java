@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.jenkins.reader.ChineseReader;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ class ChineseNotesTest {
     private static final VoteSubject SECOND = new VoteSubject("r1", "cart", "a1b2", "cart@sha256:2", "2/3", "gd9-b");
 
     private final Town town = new Town().group("ops", "alice", "bob", "carol", "dan", "fay");
-    private final PageReader reader = ChineseReader.collecting(new ArrayList<>());
+    private final PageReader reader = ChineseReader.byCodeOnly(new ArrayList<>());
 
     private Approval ask(boolean comment) {
         ApprovalRules rules = new ApprovalRules(List.of("ops"), 2, true, Map.of(), comment, Optional.empty());
@@ -36,10 +37,11 @@ class ChineseNotesTest {
 
     @Test
     void whyAVoteDoesNotCount() {
-        town.involved.put("alice", "started the run");
-        town.involved.put("bob", "started the run that started this one");
-        town.involved.put("carol", "committed 3f9a0b1");
-        town.unknownAuthors.add("Eve <eve@corp.example> is no known user here");
+        town.involved.put("alice", Message.of("briefing.started-run", "started the run"));
+        town.involved.put("bob", Message.of("briefing.started-upstream", "started the run that started this one"));
+        town.involved.put("carol", Message.of("briefing.committed", "committed {0}", "3f9a0b1"));
+        town.unknownAuthors.add(
+                Message.of("briefing.unknown-author", "{0} is no known user here", "Eve <eve@corp.example>"));
         assertChinese(ask(true)
                 .vote(town.yes("alice", FIRST), town)
                 .vote(town.yes("bob", FIRST), town)
@@ -57,7 +59,7 @@ class ChineseNotesTest {
         assertChinese(one.rebound(SECOND, town.now).seen("Jira OPS-1", town.now, town.now));
         assertChinese(one.vote(town.yes("bob", FIRST), town).vote(town.no("carol", "", FIRST), town));
         assertChinese(one.vote(town.no("bob", "wrong day", FIRST), town));
-        assertChinese(one.withdrawn("the step was stopped", town.now));
+        assertChinese(one.withdrawn(Message.of("briefing.step-stopped", "the step was stopped"), town.now));
         town.loses("alice");
         assertChinese(one.look(town.now, town));
     }

@@ -1,7 +1,9 @@
 package io.jenkins.plugins.greyrelease.approval;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,10 +17,10 @@ public final class Town implements ApproverDirectory {
     static final Instant DAWN = Instant.parse("2026-01-05T08:00:00Z");
 
     public final Map<String, Set<String>> groups = new TreeMap<>();
-    public final Map<String, String> involved = new TreeMap<>();
+    public final Map<String, Object> involved = new TreeMap<>();
     public final Set<String> mayStop = new TreeSet<>();
     public final Set<String> strangers = new TreeSet<>();
-    public final Set<String> unknownAuthors = new TreeSet<>();
+    public final List<Object> unknownAuthors = new ArrayList<>();
     public final Set<String> outside = new TreeSet<>();
     Instant now = DAWN;
 
@@ -60,13 +62,13 @@ public final class Town implements ApproverDirectory {
     }
 
     @Override
-    public Optional<String> involved(String person) {
-        return Optional.ofNullable(involved.get(key(person)));
+    public Optional<Message> involved(String person) {
+        return Optional.ofNullable(involved.get(key(person))).map(Message::from);
     }
 
     @Override
-    public List<String> unknownAuthors() {
-        return List.copyOf(unknownAuthors);
+    public List<Message> unknownAuthors() {
+        return unknownAuthors.stream().map(Message::from).toList();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseRecord;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.simulator.service.StandInJira;
 import io.jenkins.plugins.greyrelease.step.Desk;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
@@ -60,8 +61,10 @@ class VotedReleaseTest {
                     batch.image(),
                     batch.batch() + "/" + batch.batches(),
                     batch.places().get(0).cluster());
-            assertThat(release.changes()).containsExactly("spec.containers.server.image: cart:v1 → cart:v2");
-            assertThat(ApprovalSummary.of(Optional.of(release), desk.ballot, Optional.empty(), List.of()))
+            assertThat(Message.texts(release.changes()))
+                    .containsExactly("spec.containers.server.image: cart:v1 → cart:v2");
+            assertThat(Message.texts(
+                            ApprovalSummary.of(Optional.of(release), desk.ballot, Optional.empty(), List.of())))
                     .anyMatch(line -> line.startsWith("batch " + batch.batch() + " in gd9-a: batch " + batch.batch()))
                     .contains("  spec.containers.server.image: cart:v1 → cart:v2")
                     .filteredOn(line ->

@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.approval.Account;
 import io.jenkins.plugins.greyrelease.approval.Approver;
 import io.jenkins.plugins.greyrelease.approval.ApproverDirectory;
 import io.jenkins.plugins.greyrelease.pipeline.plugin.AnyoneMayApprove;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,7 +35,7 @@ record TerminalPeople(List<String> approvers, boolean yes) implements ApproverDi
     }
 
     @Override
-    public Optional<String> involved(String person) {
+    public Optional<Message> involved(String person) {
         return Optional.empty();
     }
 

@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.pipeline.plugin;
 
 import io.jenkins.plugins.greyrelease.approval.Account;
 import io.jenkins.plugins.greyrelease.approval.ApproverDirectory;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ public enum AnyoneMayApprove implements ApproverDirectory {
     }
 
     @Override
-    public Optional<String> involved(String person) {
+    public Optional<Message> involved(String person) {
         return Optional.empty();
     }
 

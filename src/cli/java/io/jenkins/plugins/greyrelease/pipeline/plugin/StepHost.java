@@ -20,6 +20,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.EnclosingBatch;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.RunReleases;
@@ -175,7 +176,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
 
     /** The run stops. */
     final void stopped(String why) {
-        approval.withdraw(why);
+        approval.withdraw(Message.plain(why));
     }
 
     /** The release of this id, while it is under way in this process. */
@@ -196,12 +197,12 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     }
 
     @Override
-    public List<String> briefing() {
+    public List<Message> briefing() {
         return ApprovalSummary.of(release(ballot().release()), ballot(), warning(), List.of());
     }
 
     @Override
-    public Optional<String> warning() {
+    public Optional<Message> warning() {
         return buildMark().map(mark -> mark.warning(surrounding()));
     }
 

@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -140,7 +141,7 @@ public class ApprovalsAction implements RunAction2, StaplerProxy {
                         issuer == null ? "" : issuer.getCrumb(request));
     }
 
-    private List<String> briefing(Approval approval) {
+    private List<Message> briefing(Approval approval) {
         return OpenApprovals.get()
                 .find(run.getExternalizableId(), approval.id())
                 .map(open -> open.run().briefing())

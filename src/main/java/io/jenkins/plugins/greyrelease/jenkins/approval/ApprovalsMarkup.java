@@ -31,6 +31,7 @@ import io.jenkins.plugins.greyrelease.approval.RecordedVote;
 import io.jenkins.plugins.greyrelease.approval.Vote;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
 import io.jenkins.plugins.greyrelease.runtime.Json;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import j2html.tags.ContainerTag;
 import j2html.tags.DomContent;
 import java.util.List;
@@ -38,6 +39,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Records of approvals as HTML for one reader, and as JSON. */
 public final class ApprovalsMarkup {
@@ -80,7 +82,7 @@ public final class ApprovalsMarkup {
     String page(
             List<Approval> approvals,
             Predicate<Approval> mayVote,
-            Function<Approval, List<String>> briefing,
+            Function<Approval, List<Message>> briefing,
             String crumbField,
             String crumb) {
         DomContent proof = iff(
@@ -93,7 +95,7 @@ public final class ApprovalsMarkup {
                 .render());
     }
 
-    private ContainerTag<?> one(Approval approval, boolean mayVote, List<String> briefing, DomContent proof) {
+    private ContainerTag<?> one(Approval approval, boolean mayVote, List<Message> briefing, DomContent proof) {
         return section()
                 .withId(approval.id())
                 .withClass("grey-release")
@@ -102,7 +104,7 @@ public final class ApprovalsMarkup {
                         p(standing(approval)).withClass("grey-words"),
                         iff(
                                 approval.ballot().ofRelease(),
-                                p(approval.ballot().words()).withClass("grey-muted")),
+                                p(approval.ballot().message().shown()).withClass("grey-muted")),
                         iff(!briefing.isEmpty(), briefing(briefing)),
                         iff(mayVote && !approval.outcome().closed(), ballot(approval, proof)),
                         iff(!approval.casts().isEmpty(), votes(approval)),
@@ -111,13 +113,13 @@ public final class ApprovalsMarkup {
     }
 
     /** The summary for voters, as a part of another page. */
-    public String summary(List<String> briefing) {
+    public String summary(List<Message> briefing) {
         return reader.page(() -> briefing(briefing).render());
     }
 
     /** Addresses in it are links. */
-    private static ContainerTag<?> briefing(List<String> lines) {
-        String text = String.join("\n", lines);
+    private static ContainerTag<?> briefing(List<Message> lines) {
+        String text = lines.stream().map(Message::shown).collect(Collectors.joining("\n"));
         ContainerTag<?> all = div().withClass("grey-briefing");
         Matcher address = ADDRESS.matcher(text);
         int from = 0;
@@ -179,7 +181,7 @@ public final class ApprovalsMarkup {
                 td(cast.vote().person()).attr("translate", "no"),
                 td(cast.vote().yes() ? say("page.yes", "yes") : say("page.no", "no")),
                 td(reader.moment(cast.vote().at())),
-                td(cast.vote().from()),
+                td(Vote.origin(cast.vote().from()).shown()),
                 td(cast.vote().comment()).attr("translate", "no"),
                 td(cast.objection()
                         .map(why -> say("page.not-counted", "no: {0}", why))
@@ -193,14 +195,14 @@ public final class ApprovalsMarkup {
     }
 
     /** All records, oldest first; open ones with the summary for voters. */
-    static String json(List<Approval> approvals, Function<Approval, List<String>> briefing) {
+    static String json(List<Approval> approvals, Function<Approval, List<Message>> briefing) {
         ObjectNode root = Json.createObjectNode();
         ArrayNode all = root.putArray("approvals");
         for (Approval approval : approvals) {
             ObjectNode node = ApprovalJson.tree(approval);
-            List<String> lines = briefing.apply(approval);
+            List<Message> lines = briefing.apply(approval);
             if (!lines.isEmpty()) {
-                lines.forEach(node.putArray("briefing")::add);
+                Message.texts(lines).forEach(node.putArray("briefing")::add);
             }
             all.add(node);
         }

@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
  * @param people what each person did, by the person's key
  * @param unknown why there may be more people, in words
  */
-record Duties(Map<String, String> people, List<String> unknown) {
+record Duties(Map<String, Message> people, List<Message> unknown) {
 
     /** Looks people up. */
     interface Who {
@@ -50,8 +50,8 @@ record Duties(Map<String, String> people, List<String> unknown) {
      * @param made the commit that an image was built from
      */
     static Duties of(Run<?, ?> run, String image, Production before, Function<String, Optional<String>> made, Who who) {
-        Map<String, String> people = new LinkedHashMap<>();
-        starters(run.getCauses(), Message.english("briefing.started-run", "started the run"), people, who::key);
+        Map<String, Message> people = new LinkedHashMap<>();
+        starters(run.getCauses(), Message.of("briefing.started-run", "started the run"), people, who::key);
         List<CommitHistory> checkouts = RunCommits.of(run);
         Authorship authors = Authorship.of(
                 new SourceHistory(
@@ -63,20 +63,20 @@ record Duties(Map<String, String> people, List<String> unknown) {
         authors.users().forEach((user, what) -> people.putIfAbsent(who.key(user), what));
         for (Commit commit : Changelogs.sinceSuccess(run)) {
             people.putIfAbsent(
-                    who.key(commit.author()), Message.english("briefing.committed", "committed {0}", commit.id()));
+                    who.key(commit.author()), Message.of("briefing.committed", "committed {0}", commit.id()));
         }
         return new Duties(people, authors.unknown());
     }
 
     private static void starters(
-            List<Cause> causes, String what, Map<String, String> people, UnaryOperator<String> key) {
+            List<Cause> causes, Message what, Map<String, Message> people, UnaryOperator<String> key) {
         for (Cause cause : causes) {
             if (cause instanceof Cause.UserIdCause user && user.getUserId() != null) {
                 people.putIfAbsent(key.apply(user.getUserId()), what);
             } else if (cause instanceof Cause.UpstreamCause upstream) {
                 starters(
                         upstream.getUpstreamCauses(),
-                        Message.english("briefing.started-upstream", "started the run that started this one"),
+                        Message.of("briefing.started-upstream", "started the run that started this one"),
                         people,
                         key);
             }

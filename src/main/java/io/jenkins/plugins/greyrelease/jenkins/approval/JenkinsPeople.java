@@ -17,6 +17,7 @@ import io.jenkins.plugins.greyrelease.jenkins.release.ImageRevisions;
 import io.jenkins.plugins.greyrelease.jenkins.release.ManagedRelease;
 import io.jenkins.plugins.greyrelease.jenkins.release.Production;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -85,12 +86,12 @@ public final class JenkinsPeople implements ApproverDirectory {
     }
 
     @Override
-    public Optional<String> involved(String person) {
+    public Optional<Message> involved(String person) {
         return Optional.ofNullable(duties().people().get(key(person)));
     }
 
     @Override
-    public List<String> unknownAuthors() {
+    public List<Message> unknownAuthors() {
         return duties().unknown();
     }
 

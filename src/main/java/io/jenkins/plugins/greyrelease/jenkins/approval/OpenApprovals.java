@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.approval;
 import hudson.Extension;
 import hudson.ExtensionList;
 import io.jenkins.plugins.greyrelease.approval.ApproverDirectory;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalRun;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,6 @@ public class OpenApprovals {
         List<Entry> left =
                 open.stream().filter(each -> each.run().get().equals(run)).toList();
         open.removeAll(left);
-        left.forEach(each -> each.waiting().run().withdraw(why));
+        left.forEach(each -> each.waiting().run().withdraw(Message.plain(why)));
     }
 }

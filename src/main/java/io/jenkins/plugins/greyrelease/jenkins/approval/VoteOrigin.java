@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.jenkins.approval;
 
+import io.jenkins.plugins.greyrelease.approval.Vote;
 import org.kohsuke.stapler.Stapler;
 import org.kohsuke.stapler.StaplerRequest2;
 
@@ -25,6 +26,6 @@ public final class VoteOrigin {
         if (path.contains("/blue/rest/")) {
             return BLUE_OCEAN;
         }
-        return token ? "REST" : "page";
+        return token ? "REST" : Vote.PAGE;
     }
 }

@@ -56,10 +56,10 @@ public final class FoldersAbove {
     }
 
     /** The only people whose votes count for a job, a sentence for each folder that limits them. */
-    public static List<String> approvers(Item job) {
+    public static List<Message> approvers(Item job) {
         return rules(job).rules().stream()
                 .filter(rule -> !rule.says().approvers().isEmpty())
-                .map(rule -> Message.english(
+                .map(rule -> Message.of(
                         "briefing.folder",
                         "folder '{0}' counts only votes of {1}",
                         rule.folder(),

@@ -82,7 +82,7 @@ final class ClusterMarkup {
                         td(span(sign(cluster))
                                         .withClass("grey-sign " + tone(cluster))
                                         .attr("aria-hidden", "true"))
-                                .with(span(" " + cluster.standing())));
+                                .with(span(" " + cluster.message().shown())));
     }
 
     private static ContainerTag<?> batch(ClusterPicture cluster) {

@@ -13,6 +13,8 @@ import static j2html.TagCreator.span;
 import static j2html.TagCreator.ul;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
 import io.jenkins.plugins.greyrelease.picture.Svg;
 import io.jenkins.plugins.greyrelease.runtime.Hashes;
@@ -167,8 +169,11 @@ record PageBody(
         release.put("begun", view.begun().toString());
         release.put("course", view.course());
         release.put("title", view.title());
-        release.put("state", view.words());
-        release.put("clusters", view.picture().clusters());
+        release.put("state", view.words().text());
+        JsonNode clusters = ManifestJson.MAPPER.valueToTree(view.picture().clusters());
+        // codes are not part of the REST API
+        clusters.forEach(each -> ((ObjectNode) each).remove("message"));
+        release.put("clusters", clusters);
         return release;
     }
 

@@ -1,7 +1,7 @@
 package io.jenkins.plugins.greyrelease.jenkins.page;
 
 import hudson.model.Run;
-import io.jenkins.plugins.greyrelease.runtime.Message;
+import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.logging.Level;
@@ -24,7 +24,9 @@ final class PendingInputs {
         try {
             return inputs.getExecutions().stream()
                     .map(each -> new PageLink(
-                            each.getInput().getMessage(), Message.english("status.answer", "Answer"), "../input/"))
+                            each.getInput().getMessage(),
+                            Language.current().say("status.answer", "Answer"),
+                            "../input/"))
                     .toList();
         } catch (TimeoutException e) {
             LOGGER.log(Level.FINE, e, () -> "Pipeline " + run + " is still being loaded; its questions come later");

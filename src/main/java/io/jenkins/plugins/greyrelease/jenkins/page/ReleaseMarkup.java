@@ -68,7 +68,9 @@ final class ReleaseMarkup {
         return p().withClass("grey-state " + view.tone())
                 .with(
                         TagCreator.strong(view.title()),
-                        iff(!view.words().isEmpty(), span(" " + view.words()).withClass("grey-words")));
+                        iff(
+                                !view.words().isEmpty(),
+                                span(" " + view.words().shown()).withClass("grey-words")));
     }
 
     private DomContent controls() {

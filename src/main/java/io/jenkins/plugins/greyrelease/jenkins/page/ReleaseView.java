@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterPicture;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Course;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Part;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRun;
 import java.time.Duration;
@@ -111,8 +112,8 @@ record ReleaseView(
     }
 
     /** Details of the state in whole sentences; empty if the title says all. */
-    String words() {
-        return outcome.map(StepOutcome::message).orElse(picture.state());
+    Message words() {
+        return outcome.map(StepOutcome::reason).orElse(picture.message());
     }
 
     /** The CSS class of the state. */

@@ -47,6 +47,6 @@ final class ReleaseViews {
      */
     private static ReleaseStatus waiting(ManagedRelease managed) {
         return new ReleaseStatus(
-                "", managed.app(), managed.namespace(), "", Course.PREFLIGHT, managed.status(), List.of());
+                "", managed.app(), managed.namespace(), "", Course.PREFLIGHT, managed.status(), List.of(), null);
     }
 }

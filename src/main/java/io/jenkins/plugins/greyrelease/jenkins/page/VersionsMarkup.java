@@ -68,7 +68,9 @@ final class VersionsMarkup {
                                         place.image().isEmpty()
                                                 ? span(say("page.not-known", "not known"))
                                                 : code(place.image()))
-                                .with(span(place.remark().isEmpty() ? "" : " " + place.remark())
+                                .with(span(place.remark().isEmpty()
+                                                ? ""
+                                                : " " + place.message().shown())
                                         .withClass("grey-muted")),
                         td(last(place, job)));
     }

@@ -23,22 +23,25 @@ import org.kohsuke.stapler.Stapler;
 public final class Language {
 
     /** As the program writes it. */
-    public static final Language ENGLISH = new Language(Map.of(), missing -> {});
+    public static final Language ENGLISH = new Language(Map.of(), Map.of(), missing -> {});
 
     private final Map<String, String> texts;
     private final SentenceTable sentences;
     private final Consumer<String> missing;
 
-    /** @param missing receives each text that has no translation */
-    Language(Map<String, String> catalog, Consumer<String> missing) {
+    /**
+     * @param stored the codes of sentences that earlier versions stored
+     * @param missing receives each text that has no translation
+     */
+    Language(Map<String, String> catalog, Map<String, String> stored, Consumer<String> missing) {
         this.texts = catalog;
-        this.sentences = new SentenceTable(catalog.isEmpty() ? Map.of() : catalog("sentences"));
+        this.sentences = new SentenceTable(stored);
         this.missing = missing;
     }
 
     /** Simplified Chinese, read when somebody needs it. */
     private static final class Chinese {
-        static final Language LANGUAGE = new Language(catalog("zh_CN"), missing -> {});
+        static final Language LANGUAGE = new Language(catalog("zh_CN"), catalog("sentences"), missing -> {});
     }
 
     /** The language that the browser of the current request asks for; English without a request. */

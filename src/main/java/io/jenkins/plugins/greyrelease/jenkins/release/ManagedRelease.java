@@ -226,8 +226,9 @@ public final class ManagedRelease {
         if (by != null) {
             end(new StepOutcome(
                     Status.ABORTED,
-                    Message.english("status.stopped-early", "stopped by {0} before anything was changed", by),
-                    Map.of()));
+                    Message.of("status.stopped-early", "stopped by {0} before anything was changed", by),
+                    Map.of(),
+                    false));
             return;
         }
         save();
@@ -247,7 +248,7 @@ public final class ManagedRelease {
         // a result with clusters: the release was refused after it had begun, but before anything was changed
         boolean untouched = end.result().get("clusters") instanceof List<?> clusters && !clusters.isEmpty();
         boolean refusedInTheMiddle = end.status() == Status.REFUSED && saved.release != null && !untouched;
-        end(refusedInTheMiddle ? new StepOutcome(Status.OPEN, end.message(), end.result()) : end);
+        end(refusedInTheMiddle ? new StepOutcome(Status.OPEN, end.reason(), end.result(), false) : end);
     }
 
     /** Stores the end. Does nothing while the process stops: the next process continues the release. */
@@ -260,6 +261,7 @@ public final class ManagedRelease {
             saved.known = Boolean.TRUE.equals(saved.known) || attendance.attended();
             saved.status = end.status().name();
             saved.message = end.message();
+            saved.reason = Message.store(List.of(end.reason()));
             saved.result = JsonMaps.write(end.result());
             // they may contain passwords and are no longer needed
             saved.manifest = null;

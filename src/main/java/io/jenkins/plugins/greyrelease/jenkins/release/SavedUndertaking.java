@@ -1,7 +1,9 @@
 package io.jenkins.plugins.greyrelease.jenkins.release;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.release.RollbackArgs;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -77,6 +79,9 @@ final class SavedUndertaking {
 
     String message;
 
+    /** The message with its code, see {@link Message#store}; null: written by an earlier version. */
+    String reason;
+
     /** As JSON. */
     String result;
 
@@ -100,7 +105,11 @@ final class SavedUndertaking {
 
     /** The outcome, if it has ended. */
     StepOutcome outcome() {
-        return new StepOutcome(StepOutcome.Status.valueOf(status), message, JsonMaps.read(result));
+        return new StepOutcome(
+                StepOutcome.Status.valueOf(status),
+                Message.load(reason, Collections.singletonList(message)).get(0),
+                JsonMaps.read(result),
+                false);
     }
 
     /** The arguments by name. */

@@ -42,6 +42,7 @@ public record VersionsInService(List<Place> places, List<String> released) {
      * @param at when it ended, ISO 8601
      * @param remark a remark; empty: the run brought the version that runs
      * @param revisions the commits that the image was built from; empty if not known
+     * @param message the remark with its code; plain text in the files of earlier versions
      */
     public record Place(
             String app,
@@ -52,8 +53,10 @@ public record VersionsInService(List<Place> places, List<String> released) {
             String run,
             String at,
             String remark,
-            List<Revision> revisions) {
+            List<Revision> revisions,
+            Message message) {
         public Place {
+            message = message == null ? Message.plain(remark) : message;
             revisions = revisions == null ? List.of() : List.copyOf(revisions);
         }
 
@@ -91,7 +94,8 @@ public record VersionsInService(List<Place> places, List<String> released) {
             SavedUndertaking ended, Map<String, Object> result, Map<?, ?> cluster, List<Revision> revisions) {
         String name = text(cluster.get("cluster"));
         String release = text(result.get("release"));
-        Place fresh = new Place(ended.app, ended.namespace, name, "", release, ended.run, ended.ended, "", List.of());
+        Place fresh = new Place(
+                ended.app, ended.namespace, name, "", release, ended.run, ended.ended, "", List.of(), Message.NONE);
         Place before = places.stream().filter(fresh::sameAs).findFirst().orElse(null);
         if (before != null && before.at().compareTo(ended.ended) > 0) {
             return this;
@@ -110,25 +114,25 @@ public record VersionsInService(List<Place> places, List<String> released) {
                         ? with(
                                 fresh,
                                 text(result.get("image")),
-                                Message.english("status.version-restored", "an earlier version, brought back"),
+                                Message.of("status.version-restored", "an earlier version, brought back"),
                                 List.of())
-                        : with(fresh, text(result.get("image")), "", joined(made, revisions));
+                        : with(fresh, text(result.get("image")), Message.NONE, joined(made, revisions));
             case "old" ->
                 with(
                         fresh,
                         old,
                         old.isEmpty()
-                                ? Message.english(
+                                ? Message.of(
                                         "status.version-as-before",
                                         "release {0} was rolled back: as before it",
                                         release)
-                                : Message.english("status.version-rolled-back", "release {0} was rolled back", release),
+                                : Message.of("status.version-rolled-back", "release {0} was rolled back", release),
                         made);
             case "paused", "unreachable" ->
                 with(
                         fresh,
                         old,
-                        Message.english(
+                        Message.of(
                                 "status.version-open",
                                 "release {0} was left open here: part of the pods may be of another version",
                                 release),
@@ -152,7 +156,7 @@ public record VersionsInService(List<Place> places, List<String> released) {
         return all;
     }
 
-    private VersionsInService with(Place place, String image, String remark, List<Revision> revisions) {
+    private VersionsInService with(Place place, String image, Message remark, List<Revision> revisions) {
         List<Place> all = new ArrayList<>(places);
         Place now = new Place(
                 place.app(),
@@ -162,8 +166,9 @@ public record VersionsInService(List<Place> places, List<String> released) {
                 place.release(),
                 place.run(),
                 place.at(),
-                remark,
-                revisions);
+                remark.text(),
+                revisions,
+                remark);
         int at = 0;
         while (at < all.size() && !all.get(at).sameAs(now)) {
             at++;

@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.jenkins.config.GreyReleaseConfiguration;
 import io.jenkins.plugins.greyrelease.jenkins.config.JobDefaults;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.plan.Problems;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalTickets;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs;
@@ -40,8 +41,11 @@ final class ApprovalExecution extends StepExecution {
     /** The last summary for voters; null: none yet, or an earlier version did not store it. */
     private volatile ArrayList<String> briefing;
 
+    /** The same with its codes; null: none yet, or stored by an earlier version. */
+    private volatile String briefingMessages;
+
     /** The same, as the previous process stored it. */
-    private transient volatile List<String> shown;
+    private transient volatile List<Message> shown;
 
     private transient volatile RunApproval waiting;
 
@@ -91,7 +95,7 @@ final class ApprovalExecution extends StepExecution {
      */
     @Override
     public void onResume() {
-        shown = briefing;
+        shown = briefing == null ? null : Message.load(briefingMessages, briefing);
         CompletableFuture<Object> back = new CompletableFuture<>();
         back.whenComplete((release, none) -> Computer.threadPoolForRemoting.execute(this::attend));
         if (shown != null) {
@@ -113,8 +117,10 @@ final class ApprovalExecution extends StepExecution {
     }
 
     /** Stores the summary for voters with the pipeline. */
-    private void briefed(List<String> lines) {
+    private void briefed(List<Message> messages) {
+        List<String> lines = Message.texts(messages);
         if (!lines.equals(briefing)) {
+            briefingMessages = Message.store(messages);
             briefing = new ArrayList<>(lines);
             new PipelineStepContext(getContext(), "manualApproval").save();
         }
@@ -127,7 +133,7 @@ final class ApprovalExecution extends StepExecution {
             waiting = approval;
             approval.start().whenComplete(this::ended);
             if (stopped != null) {
-                approval.withdraw(Interrupted.sentence(stopped));
+                approval.withdraw(Message.plain(Interrupted.sentence(stopped)));
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             getContext().onFailure(e);
@@ -148,7 +154,7 @@ final class ApprovalExecution extends StepExecution {
         stopped = cause;
         RunApproval approval = waiting;
         if (approval != null) {
-            Computer.threadPoolForRemoting.execute(() -> approval.withdraw(Interrupted.sentence(cause)));
+            Computer.threadPoolForRemoting.execute(() -> approval.withdraw(Message.plain(Interrupted.sentence(cause))));
         }
     }
 

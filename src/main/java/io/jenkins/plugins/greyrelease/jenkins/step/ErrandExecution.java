@@ -40,6 +40,7 @@ import org.jenkinsci.plugins.workflow.steps.StepExecution;
 final class ErrandExecution extends StepExecution {
     private static final long serialVersionUID = 1L;
     private static final String BRIEFING = "briefing";
+    private static final String BRIEFING_MESSAGES = "briefing-messages";
 
     private final String step;
     private final LinkedHashMap<String, Object> arguments;
@@ -205,9 +206,10 @@ final class ErrandExecution extends StepExecution {
         }
 
         /** Voters see the same summary after a restart. */
-        private void briefed(List<String> lines) {
-            String text = String.join("\n", lines);
+        private void briefed(List<Message> lines) {
+            String text = String.join("\n", Message.texts(lines));
             if (kept(BRIEFING).filter(text::equals).isEmpty()) {
+                keep(BRIEFING_MESSAGES, Message.store(lines));
                 keep(BRIEFING, text);
             }
         }
@@ -220,12 +222,16 @@ final class ErrandExecution extends StepExecution {
                     getContext(),
                     RunApproval.id(getContext()),
                     ManualApprovalArgs.from(given),
-                    kept(BRIEFING).map(text -> text.lines().toList()).orElse(null),
+                    kept(BRIEFING)
+                            .map(text -> Message.load(
+                                    kept(BRIEFING_MESSAGES).orElse(null),
+                                    text.lines().toList()))
+                            .orElse(null),
                     this::briefed);
             answer.whenComplete((said, broken) -> {
                 if (answer.isCancelled()) {
                     Computer.threadPoolForRemoting.execute(
-                            () -> approval.withdraw(Message.english("briefing.step-stopped", "the step was stopped")));
+                            () -> approval.withdraw(Message.of("briefing.step-stopped", "the step was stopped")));
                 }
             });
             return approval;

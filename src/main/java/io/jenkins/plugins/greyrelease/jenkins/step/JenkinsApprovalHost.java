@@ -47,8 +47,8 @@ final class JenkinsApprovalHost implements ApprovalHost {
     private final ApproverDirectory people;
     private final VoteSubject ballot;
     private final VoteInputs rounds;
-    private final List<String> shown;
-    private final Consumer<List<String>> keeper;
+    private final List<Message> shown;
+    private final Consumer<List<Message>> keeper;
     private CompletableFuture<Void> noted = CompletableFuture.completedFuture(null);
     private ApprovalRun approval;
 
@@ -61,8 +61,8 @@ final class JenkinsApprovalHost implements ApprovalHost {
             Run<?, ?> run,
             ApproverDirectory people,
             Approval record,
-            List<String> shown,
-            Consumer<List<String>> keeper) {
+            List<Message> shown,
+            Consumer<List<Message>> keeper) {
         this.shown = shown;
         this.keeper = keeper;
         this.surroundings = new PipelineStepContext(context, "manualApproval");
@@ -105,23 +105,23 @@ final class JenkinsApprovalHost implements ApprovalHost {
     }
 
     @Override
-    public List<String> briefing() {
+    public List<Message> briefing() {
         if (shown != null) {
             return shown;
         }
         Optional<Release> release = release();
-        List<String> lines =
+        List<Message> lines =
                 new ArrayList<>(ApprovalSummary.of(release, ballot, warning(), Changelogs.sinceSuccess(run)));
         lines.addAll(FoldersAbove.approvers(run.getParent()));
         String page = StepTasks.ref(run).url();
         if (release.isPresent() && !page.isEmpty()) {
-            lines.add(Message.english("briefing.release-link", "the whole release:") + " " + page + "grey-release/");
+            lines.add(Message.of("briefing.release-page", "the whole release: {0}", page + "grey-release/"));
         }
         return lines;
     }
 
     @Override
-    public Optional<String> warning() {
+    public Optional<Message> warning() {
         return surroundings.buildMark().map(mark -> mark.warning(release()));
     }
 

@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.jenkins.approval.JenkinsPeople;
 import io.jenkins.plugins.greyrelease.jenkins.approval.OpenApprovals;
 import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalNotes;
 import io.jenkins.plugins.greyrelease.step.approval.ApprovalNotices;
@@ -49,7 +50,11 @@ final class RunApproval {
      * @param keeper stores the summary for voters
      */
     static RunApproval of(
-            StepContext context, String id, ManualApprovalArgs args, List<String> shown, Consumer<List<String>> keeper)
+            StepContext context,
+            String id,
+            ManualApprovalArgs args,
+            List<Message> shown,
+            Consumer<List<Message>> keeper)
             throws IOException, InterruptedException {
         Run<?, ?> run = context.get(Run.class);
         Approval record = record(context, run, id, args);
@@ -88,7 +93,7 @@ final class RunApproval {
     }
 
     /** Takes the question back. */
-    void withdraw(String why) {
+    void withdraw(Message why) {
         approval.withdraw(why);
     }
 

@@ -10,9 +10,11 @@ import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
 import io.jenkins.plugins.greyrelease.jenkins.release.StepTasks;
 import io.jenkins.plugins.greyrelease.runtime.Json;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs.Comment;
 import io.jenkins.plugins.greyrelease.step.approval.VoteRequest;
 import java.util.ArrayList;
+import java.util.List;
 import org.kohsuke.stapler.Stapler;
 
 /** What a vote's form has between the question and the buttons: the briefing, and a field for a comment. */
@@ -23,14 +25,24 @@ public final class VoteField extends TextParameterDefinition {
     private final ArrayList<String> briefing;
     private final Comment comment;
     private final String approval;
+    /** The question and the briefing with their codes; null: stored by an earlier version. */
+    private final String questionMessage;
+
+    private final String briefingMessages;
 
     /** @param approval its id */
     VoteField(VoteRequest asked, String approval) {
         super(RoundContext.COMMENT, "", "");
-        this.question = asked.question();
-        this.briefing = new ArrayList<>(asked.briefing());
+        this.question = asked.question().text();
+        this.briefing = new ArrayList<>(Message.texts(asked.briefing()));
+        this.briefingMessages = Message.store(asked.briefing());
+        this.questionMessage = Message.store(List.of(asked.question()));
         this.comment = asked.comment();
         this.approval = approval;
+    }
+
+    Message question() {
+        return Message.load(questionMessage, List.of(question)).get(0);
     }
 
     Comment comment() {
@@ -45,13 +57,15 @@ public final class VoteField extends TextParameterDefinition {
     /** The question, where a dialog shows the fields: in its title, Jenkins drops capital letters and digits. */
     public String getQuestion() {
         return Stapler.getCurrentRequest2().getRequestURI().endsWith("/dialog")
-                ? Language.current().of(question)
+                ? Language.current().of(question())
                 : "";
     }
 
     /** The briefing as HTML. */
     public String getBriefing() {
-        return briefing.isEmpty() ? "" : new ApprovalsMarkup(PageReader.current()).summary(briefing);
+        return briefing.isEmpty()
+                ? ""
+                : new ApprovalsMarkup(PageReader.current()).summary(Message.load(briefingMessages, briefing));
     }
 
     public String getApproval() {

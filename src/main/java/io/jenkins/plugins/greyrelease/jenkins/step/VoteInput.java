@@ -25,6 +25,9 @@ final class VoteInput extends InputStep {
     private final String message;
     private final String question;
     private final String subject;
+    /** The question and the subject with their codes; null: stored by an earlier version. */
+    private final String messages;
+
     private final VoteField field;
     private volatile boolean logged;
 
@@ -32,8 +35,9 @@ final class VoteInput extends InputStep {
     VoteInput(VoteRequest asked, String approval) {
         super(asked.message());
         message = asked.message();
-        question = asked.question();
-        subject = asked.ballot().ofRelease() ? asked.ballot().words() : "";
+        question = asked.question().text();
+        subject = asked.ballot().words();
+        messages = Message.store(List.of(asked.question(), asked.ballot().message()));
         field = new VoteField(asked, approval);
     }
 
@@ -73,12 +77,13 @@ final class VoteInput extends InputStep {
 
     @Override
     public String getMessage() {
+        List<Message> parts = Message.load(messages, List.of(question, subject));
         return switch (place()) {
             case LOG -> message;
-            case FORM -> language().of(question);
+            case FORM -> language().of(parts.get(0));
             case LINE ->
-                language().of(question)
-                        + (subject.isEmpty() ? "" : " (" + language().of(subject) + ")");
+                language().of(parts.get(0))
+                        + (subject.isEmpty() ? "" : " (" + language().of(parts.get(1)) + ")");
         };
     }
 

@@ -22,6 +22,11 @@ public sealed interface RolloutAction {
         /** In words, for the log: {@code scale canary cart-x7f2 from 1 to 3 (batch 2 of 3)}. */
         String why();
 
+        /** The same as a message. */
+        default Message message() {
+            return Message.plain(why());
+        }
+
         /**
          * Whether it must be decided again from a live read just before, because it lowers capacity, deletes, or is a
          * step of the hand-over.
@@ -84,11 +89,21 @@ public sealed interface RolloutAction {
      * @param last whether the release leaves the object with it as it found it
      */
     record Update<T extends HasMetadata>(
-            Kind<T> kind, T seen, T object, String why, boolean needsLiveRead, ReleaseEvent.Kind says, boolean last)
+            Kind<T> kind,
+            T seen,
+            T object,
+            Message message,
+            boolean needsLiveRead,
+            ReleaseEvent.Kind says,
+            boolean last)
             implements Write {
+        @Override
+        public String why() {
+            return message.text();
+        }
 
         public Update(Kind<T> kind, T seen, T object, String why, boolean needsLiveRead, ReleaseEvent.Kind says) {
-            this(kind, seen, object, why, needsLiveRead, says, false);
+            this(kind, seen, object, Message.plain(why), needsLiveRead, says, false);
         }
 
         public Update(Kind<T> kind, T seen, T object, String why, boolean needsLiveRead) {
@@ -115,10 +130,19 @@ public sealed interface RolloutAction {
     /**
      * Nothing to do until something changes.
      *
-     * @param what it waits for, in words
+     * @param message what it waits for
      * @param atMost decide again after this long even if nothing changed (a deadline, a soak); zero: no limit
      */
-    record Wait(String what, Duration atMost) implements RolloutAction {}
+    record Wait(Message message, Duration atMost) implements RolloutAction {
+        public Wait(String what, Duration atMost) {
+            this(Message.plain(what), atMost);
+        }
+
+        /** The message in English. */
+        public String what() {
+            return message.text();
+        }
+    }
 
     /**
      * The goal is reached.
@@ -161,7 +185,16 @@ public sealed interface RolloutAction {
     }
 
     /** The canary failed: pods that do not come up, crash, or turn unready. {@code onFailure} says what follows. */
-    record Failed(String why) implements RolloutAction {}
+    record Failed(Message message) implements RolloutAction {
+        public Failed(String why) {
+            this(Message.plain(why));
+        }
+
+        /** The message in English. */
+        public String why() {
+            return message.text();
+        }
+    }
 
     /**
      * Something that only a person can settle, such as an edit by somebody else: the release pauses here. The next

@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -57,12 +58,12 @@ public class WorkloadEdit {
     }
 
     /** A write that may be decided from caches. */
-    public RolloutAction.Update<HasMetadata> write(String why) {
-        return new RolloutAction.Update<>(kind, seen, edited(), why, false, says);
+    public RolloutAction.Update<HasMetadata> write(Object why) {
+        return new RolloutAction.Update<>(kind, seen, edited(), Message.from(why), false, says, false);
     }
 
     /** A write that must be decided again on a live read. */
-    public RolloutAction.Update<HasMetadata> writeLive(String why) {
-        return new RolloutAction.Update<>(kind, seen, edited(), why, true, says);
+    public RolloutAction.Update<HasMetadata> writeLive(Object why) {
+        return new RolloutAction.Update<>(kind, seen, edited(), Message.from(why), true, says, false);
     }
 }

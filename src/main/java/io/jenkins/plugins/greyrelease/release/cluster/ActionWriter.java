@@ -19,6 +19,7 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutAction.Write;
 import io.jenkins.plugins.greyrelease.release.state.KubeCalls;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.runtime.Json;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -97,21 +98,15 @@ final class ActionWriter {
         return delete.kind().named(delete.name());
     }
 
-    /** An action in words, for a status line. */
-    static String words(RolloutAction move) {
-        if (move instanceof Write write) {
-            return write.why();
+    /** An outcome in words, for a status line. */
+    static Message words(RolloutAction outcome) {
+        if (outcome instanceof RolloutAction.Reached reached) {
+            return reached.message();
         }
-        if (move instanceof RolloutAction.Wait wait) {
-            return "waiting for " + wait.what();
+        if (outcome instanceof RolloutAction.Failed failed) {
+            return Message.plain("failed").with(failed.message());
         }
-        if (move instanceof RolloutAction.Reached reached) {
-            return reached.what();
-        }
-        if (move instanceof RolloutAction.Failed failed) {
-            return "failed: " + failed.why();
-        }
-        return "stopped: " + ((RolloutAction.Stop) move).why();
+        return Message.plain("stopped: " + ((RolloutAction.Stop) outcome).why());
     }
 
     private static <T extends HasMetadata> CompletableFuture<Optional<HasMetadata>> create(

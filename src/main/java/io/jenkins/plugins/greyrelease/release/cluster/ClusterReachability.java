@@ -31,7 +31,7 @@ public final class ClusterReachability {
     private final RolloutListener listener;
     private Duration callsFailSince;
     private Duration cachesFailSince;
-    private String problem = "";
+    private Message problem = Message.NONE;
     private String write = "";
     private Duration writeSince;
     private KubeException stopped;
@@ -51,7 +51,7 @@ public final class ClusterReachability {
     }
 
     /** A read failed. */
-    void failed(String what) {
+    void failed(Message what) {
         problem = what;
         if (callsFailSince == null) {
             callsFailSince = scheduler.elapsed();
@@ -95,7 +95,7 @@ public final class ClusterReachability {
 
     /** Since when the caches have no connection, and why. */
     void watch(Optional<Duration> failingSince, Optional<KubeException> cause) {
-        cause.ifPresent(c -> problem = c.getMessage());
+        cause.ifPresent(c -> problem = c.message());
         cachesFailSince = failingSince.orElse(null);
         review();
     }
@@ -111,7 +111,7 @@ public final class ClusterReachability {
         if (silent != null && now.minus(silent).compareTo(PATIENCE) >= 0) {
             tell(Told.SILENT, silence(now.minus(silent)));
         } else if (silent == null && writeSince != null && now.minus(writeSince).compareTo(WRITES) >= 0) {
-            tell(Told.TAKES_NO_WRITES, standstill(now.minus(writeSince)));
+            tell(Told.TAKES_NO_WRITES, Message.plain(standstill(now.minus(writeSince))));
         } else if (told == Told.SILENT && silent == null || told == Told.TAKES_NO_WRITES && writeSince == null) {
             told = Told.WELL;
             listener.reachable();
@@ -119,7 +119,7 @@ public final class ClusterReachability {
         wake(now, silent != null ? silent.plus(PATIENCE) : writeSince != null ? writeSince.plus(WRITES) : null);
     }
 
-    private void tell(Told what, String words) {
+    private void tell(Told what, Message words) {
         if (told != what) {
             told = what;
             listener.unreachable(words);
@@ -149,8 +149,8 @@ public final class ClusterReachability {
         return callsFailSince.compareTo(cachesFailSince) < 0 ? callsFailSince : cachesFailSince;
     }
 
-    private String silence(Duration length) {
-        return Message.english(
+    private Message silence(Duration length) {
+        return Message.of(
                 "status.unreachable",
                 "does not answer since {0} s ({1}). The release waits here and goes on by itself when the cluster answers again; roll back to return the other clusters to the old version now",
                 length.toSeconds(),

@@ -287,25 +287,25 @@ public final class ClusterRollout {
     }
 
     /** What happens now, in words. Thread-safe. */
-    public String status() {
+    public Message status() {
         RolloutReconciler drives = driver;
         if (drives != null) {
             return drives.status();
         }
         if (told instanceof RolloutAction.Stop stop) {
-            return stop.why();
+            return Message.plain(stop.why());
         }
         if (place.isSilent()) {
-            return "does not answer: " + place.refusal().get(0);
+            return Message.plain("does not answer: " + place.refusal().get(0));
         }
         LeaseKeeper keeper = lease;
         String other = keeper == null ? "" : keeper.other();
         if (!other.isEmpty() && epoch == 0) {
-            return "waiting until " + other + ", who drives the app's release, is seen to be gone";
+            return Message.plain("waiting until " + other + ", who drives the app's release, is seen to be gone");
         }
         return goal instanceof RolloutGoal.Hold
-                ? Message.english("status.not-started", "not its turn")
-                : "taking its lease";
+                ? Message.of("status.not-started", "not its turn")
+                : Message.plain("taking its lease");
     }
 
     /** Whether this process has acquired the app's Lease in this cluster and has not released it. */
@@ -402,7 +402,7 @@ public final class ClusterRollout {
         }
         boolean cut = cause.reason() == Reason.UNREACHABLE || cause.reason() == Reason.UNTRUSTED;
         if (cause.reason() == Reason.FORBIDDEN || driver == null && cut) {
-            contact.failed(cause.getMessage());
+            contact.failed(cause.message());
         }
     }
 
@@ -427,7 +427,7 @@ public final class ClusterRollout {
                         start(Optional.empty());
                         return;
                     }
-                    contact.failed(cause.getMessage());
+                    contact.failed(cause.message());
                     engine.scheduler().after(backoff.next(cause.retryAfter()), () -> serial.execute(this::readEpoch));
                 }));
     }

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.release.cluster;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.release.action.RolloutGoal;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 
 /** Receives the events of one cluster of a release, on the release's executor. */
 public interface RolloutListener {
@@ -28,7 +29,7 @@ public interface RolloutListener {
      *
      * @param description since when, with which error, and what to do
      */
-    void unreachable(String description);
+    void unreachable(Message description);
 
     void reachable();
 
@@ -48,5 +49,9 @@ public interface RolloutListener {
     void observed();
 
     /** A write has succeeded, or there is something else to log. */
-    void log(ReleaseEvent.Kind kind, String text);
+    void log(ReleaseEvent.Kind kind, Message message);
+
+    default void log(ReleaseEvent.Kind kind, String text) {
+        log(kind, Message.plain(text));
+    }
 }

@@ -22,6 +22,7 @@ import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import io.jenkins.plugins.greyrelease.runtime.AdminLog;
 import io.jenkins.plugins.greyrelease.runtime.Backoff;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +64,7 @@ final class RolloutReconciler {
     private final Lockout lockout;
     private RolloutGoal goal = new RolloutGoal.Hold();
     private ReconcilerState state = ReconcilerState.INITIAL;
-    private volatile String doing = "reading";
+    private volatile Message doing = Message.plain("reading");
     private boolean hasWritten;
     private String answered = "";
     private Scheduler.Timer timer;
@@ -177,8 +178,8 @@ final class RolloutReconciler {
     }
 
     /** What happens now, in words. Thread-safe. */
-    String status() {
-        return reachability.lost() ? "unreachable" : doing;
+    Message status() {
+        return reachability.lost() ? Message.plain("unreachable") : doing;
     }
 
     /** Pods as last seen; empty if nothing was read yet. Thread-safe. */
@@ -289,7 +290,7 @@ final class RolloutReconciler {
             case ASK_HOLDER -> {
                 nothingToWrite();
                 state = state.askedHolder();
-                doing = "asking who drives the release";
+                doing = Message.plain("asking who drives the release");
                 lease.renew();
             }
             case REPORT -> {
@@ -305,7 +306,7 @@ final class RolloutReconciler {
         if (state.reported().filter(RejectedWrites::isOne).isEmpty()) {
             resumed();
         }
-        doing = write.why();
+        doing = write.message();
     }
 
     private void nothingToWrite() {
@@ -316,7 +317,7 @@ final class RolloutReconciler {
     private void await(RolloutAction.Wait wait) {
         nothingToWrite();
         resumed();
-        doing = "waiting for " + wait.what();
+        doing = Message.of("status.waiting-for", "waiting for {0}", wait.message());
         if (!wait.atMost().isZero()) {
             timer = scheduler.after(wait.atMost(), () -> serial.execute(this::look));
         }
@@ -377,7 +378,7 @@ final class RolloutReconciler {
                     }
                     if (failure != null) {
                         KubeException cause = KubeCalls.cause(cluster.name(), "read " + terms.app(), failure);
-                        reachability.failed(cause.getMessage());
+                        reachability.failed(cause.message());
                         again(cause);
                         return;
                     }
@@ -393,7 +394,7 @@ final class RolloutReconciler {
     private void write(Write write) {
         if (!lease.fresh()) {
             lease.renew();
-            doing = "renewing its lease";
+            doing = Message.plain("renewing its lease");
             return;
         }
         state = state.in(Phase.WRITING);
@@ -420,7 +421,7 @@ final class RolloutReconciler {
                 config.wrote(done.write());
                 repeated.note(done.write(), scheduler.elapsed());
                 progress.begin(scheduler.elapsed());
-                listener.log(done.write().says(), done.write().why());
+                listener.log(done.write().says(), done.write().message());
             }
         }
         if (failures.isEmpty()) {
@@ -444,7 +445,7 @@ final class RolloutReconciler {
 
     /** After a failed call, reads the cluster live before anything else: the write may have succeeded. */
     private void again(KubeException cause) {
-        doing = "trying again after: " + cause.getMessage();
+        doing = Message.of("status.retrying", "trying again after: {0}", cause.message());
         LOG.line(
                 Level.FINE,
                 () -> AdminLog.place(cluster.name(), terms.namespace(), terms.app(), terms.release()) + doing);

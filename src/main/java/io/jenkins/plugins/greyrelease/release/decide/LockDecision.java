@@ -36,7 +36,7 @@ public final class LockDecision {
 
     private static RolloutAction free(RolloutView view) {
         if (view.goal() instanceof RolloutGoal.Hold) {
-            return new Wait(Message.english("status.turn", "its turn"), Duration.ZERO);
+            return new Wait(Message.of("status.turn", "its turn"), Duration.ZERO);
         }
         Optional<RolloutAction> ended = ended(view);
         if (ended.isPresent()) {
@@ -123,7 +123,7 @@ public final class LockDecision {
             return new Reached(End.OLD, view.terms().app() + " was not touched by this release");
         }
         return view.goal() instanceof RolloutGoal.Hold
-                ? new Wait(Message.english("status.turn", "its turn"), Duration.ZERO)
+                ? new Wait(Message.of("status.turn", "its turn"), Duration.ZERO)
                 : new Stop(
                         Stop.LOCKED,
                         view.kind().named(view.terms().app()) + " is in release " + holder

@@ -56,7 +56,7 @@ final class PauseDecision {
         }
         return view.goal() instanceof RolloutGoal.Reserve
                 ? new Reached(RolloutAction.End.RESERVED, view.terms().app() + " is locked, it comes next")
-                : new Wait(Message.english("status.turn", "its turn"), Duration.ZERO);
+                : new Wait(Message.of("status.turn", "its turn"), Duration.ZERO);
     }
 
     /**

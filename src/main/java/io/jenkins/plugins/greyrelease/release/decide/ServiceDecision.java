@@ -21,6 +21,7 @@ import io.jenkins.plugins.greyrelease.release.traffic.ServicePins;
 import io.jenkins.plugins.greyrelease.release.traffic.Track;
 import io.jenkins.plugins.greyrelease.release.traffic.VersionNames;
 import io.jenkins.plugins.greyrelease.release.traffic.VersionServices;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -115,7 +116,7 @@ final class ServiceDecision {
     }
 
     private String version(Track track) {
-        return view.terms().version(track == Track.CANARY);
+        return view.terms().version(track == Track.CANARY).text();
     }
 
     /** The name of a generated Service that has no endpoints yet although its version has ready pods. */
@@ -180,7 +181,8 @@ final class ServiceDecision {
     }
 
     private static RolloutAction update(Service seen, Service wanted, String why, boolean last) {
-        return new RolloutAction.Update<>(Kind.SERVICE, seen, wanted, why, false, ReleaseEvent.Kind.WROTE, last);
+        return new RolloutAction.Update<>(
+                Kind.SERVICE, seen, wanted, Message.plain(why), false, ReleaseEvent.Kind.WROTE, last);
     }
 
     private static <T extends HasMetadata> RolloutAction delete(Kind<T> kind, T object, String why) {

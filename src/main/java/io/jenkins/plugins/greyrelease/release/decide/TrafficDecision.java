@@ -20,6 +20,7 @@ import io.jenkins.plugins.greyrelease.release.traffic.SharedServices;
 import io.jenkins.plugins.greyrelease.release.traffic.Track;
 import io.jenkins.plugins.greyrelease.release.traffic.TrafficRoute;
 import io.jenkins.plugins.greyrelease.release.traffic.VersionNames;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -286,7 +287,7 @@ final class TrafficDecision {
     private static <T extends HasMetadata> RolloutAction write(
             TrafficRoute<T> route, T wanted, String why, boolean last) {
         return new RolloutAction.Update<>(
-                route.kind(), route.object(), wanted, why, false, ReleaseEvent.Kind.WROTE, last);
+                route.kind(), route.object(), wanted, Message.plain(why), false, ReleaseEvent.Kind.WROTE, last);
     }
 
     private static <T> Optional<RolloutAction> first(List<T> all, Function<T, Optional<RolloutAction>> action) {

@@ -206,10 +206,18 @@ final class EventPublisher {
     /** The reason of a verdict that is not good. */
     Message against(ReleaseHooks.Verdict verdict, ReleaseSpec spec) {
         if (verdict instanceof ReleaseHooks.Verdict.Rejected no) {
-            log.leaveOut(no.reason());
+
             return Message.plain(no.reason());
         }
         return stopped(((ReleaseHooks.Verdict.Aborted) verdict).message(), spec);
+    }
+
+    /** The reason of a release whose check has failed. The log for administrators will leave out {@code why}. */
+    Message checkFailed(int batch, String cluster, Message why) {
+        Message failure =
+                Message.of("release.check-failed", "check of batch {0} in {1} failed: {2}", batch, cluster, why);
+        log.leaveOut(failure);
+        return failure;
     }
 
     /** Completes when all records are written, or given up. */

@@ -36,11 +36,11 @@ final class FleetTracker {
     private final ReleaseSpec spec;
     private final EventPublisher publisher;
     private final Map<String, ClusterRollout> rollouts;
-    private final Map<String, String> trouble = new ConcurrentSkipListMap<>();
+    private final Map<String, Message> trouble = new ConcurrentSkipListMap<>();
     private final Set<String> still = new TreeSet<>();
     private final Map<String, RolloutGoal.Grow> reachedGoals = new HashMap<>();
     private volatile FleetState state;
-    private volatile String pausedFor = "";
+    private volatile Message pausedFor = Message.NONE;
     private volatile Message reason = Message.NONE;
     private boolean leaving;
 
@@ -49,7 +49,7 @@ final class FleetTracker {
         this.spec = spec;
         this.publisher = publisher;
         this.rollouts = rollouts;
-        this.pausedFor = state.pause().map(PauseReason::words).orElse("");
+        this.pausedFor = state.pause().map(PauseReason::message).orElse(Message.NONE);
     }
 
     FleetState state() {
@@ -66,7 +66,7 @@ final class FleetTracker {
     }
 
     /** The message of a pause, with the commands that end it. */
-    static Message paused(Object why) {
+    static Message paused(Message why) {
         return Message.of("release.paused", "{0}. Resume to go on, promote now, or roll back now", why);
     }
 
@@ -76,7 +76,7 @@ final class FleetTracker {
     }
 
     /** Why the release is paused, in words; empty if it is not. */
-    String pausedFor() {
+    Message pausedFor() {
         return pausedFor;
     }
 
@@ -112,16 +112,16 @@ final class FleetTracker {
 
     /** One line per cluster, after the reason of a pause. */
     String status() {
-        return ReleaseReports.status(rollouts, trouble, state.paused() ? pausedFor : "");
+        return ReleaseReports.status(rollouts, trouble, state.paused() ? pausedFor.text() : "");
     }
 
     /** Why a cluster has not ended, in words; empty if that is not known here. */
-    String standsFor(String cluster) {
-        return trouble.getOrDefault(cluster, state.paused() ? pausedFor : "");
+    Message standsFor(String cluster) {
+        return trouble.getOrDefault(cluster, state.paused() ? pausedFor : Message.NONE);
     }
 
     /** Sets why the release does not go on in a cluster; empty: it does. */
-    void trouble(String cluster, String text) {
+    void trouble(String cluster, Message text) {
         if (text.isEmpty()) {
             trouble.remove(cluster);
         } else {
@@ -131,7 +131,7 @@ final class FleetTracker {
 
     /** Pauses the release. */
     void pause(PauseReason pause, Message why) {
-        pausedFor = why.text();
+        pausedFor = why;
         still.clear();
         state = state.paused(pause);
         publisher.say(Kind.PAUSED, paused(why));
@@ -161,7 +161,7 @@ final class FleetTracker {
 
     /** Takes all clusters to the new version now, because a person said so. */
     void promote(String by) {
-        pausedFor = "";
+        pausedFor = Message.NONE;
         state = state.with(Intent.PROMOTE);
         publisher.say(
                 Kind.PROMOTING,
@@ -174,7 +174,7 @@ final class FleetTracker {
 
     /** Resumes the release, because a person said so. */
     void resume(String by) {
-        pausedFor = "";
+        pausedFor = Message.NONE;
         state = state.resumed();
         trouble.clear();
         publisher.say(Kind.RESUMED, Message.of("event.resumed", "resumed by {0}", Message.actor(by)));
@@ -217,7 +217,7 @@ final class FleetTracker {
     private void turn(FleetState next) {
         boolean turned = next.intent() == Intent.BACK && state.intent() != Intent.BACK;
         if (next.paused() && !state.paused()) {
-            pausedFor = reason.text();
+            pausedFor = reason;
             still.clear();
             publisher.say(Kind.PAUSED, paused(reason));
         }
@@ -260,16 +260,16 @@ final class FleetTracker {
             trouble.remove(cluster);
             reached(rollout, goal, reached);
         } else if (outcome instanceof RolloutAction.Failed failed) {
-            trouble.put(cluster, failed.why());
+            trouble.put(cluster, failed.message());
             if (state.intent() == Intent.BACK) {
-                publisher.say(Kind.PAUSED, cluster, 0, failed.why());
+                publisher.say(Kind.PAUSED, cluster, 0, failed.message());
             } else {
-                reason = Message.of("release.in-cluster", "cluster {0}: {1}", cluster, failed.why());
-                publisher.say(Kind.CHECK_FAILED, cluster, batch(goal), failed.why());
+                reason = Message.of("release.in-cluster", "cluster {0}: {1}", cluster, failed.message());
+                publisher.say(Kind.CHECK_FAILED, cluster, batch(goal), failed.message());
                 turn(FleetDecision.failed(state, cluster, spec.failures().onFailure()));
             }
         } else if (outcome instanceof RolloutAction.Stop stop) {
-            trouble.put(cluster, stop.why());
+            trouble.put(cluster, Message.plain(stop.why()));
             publisher.say(Kind.PAUSED, cluster, batch(goal), stop.why());
         }
     }
@@ -342,16 +342,16 @@ final class FleetTracker {
         }
         boolean aborted = verdict instanceof Verdict.Aborted;
         Message why = publisher.against(verdict, spec);
-        wave.targets().forEach(target -> publisher.say(Kind.CHECK_FAILED, target.cluster(), wave.batch(), why));
+
         if (aborted) {
             reason = Message.of(
                     "release.check-stopped", "check of batch {0} in {1} was stopped: {2}", wave.batch(), where, why);
         } else if (why.text().isEmpty()) {
             reason = Message.plain("check of batch " + wave.batch() + " in " + where + " failed");
         } else {
-            reason = Message.of(
-                    "release.check-failed", "check of batch {0} in {1} failed: {2}", wave.batch(), where, why);
+            reason = publisher.checkFailed(wave.batch(), where, why);
         }
+        wave.targets().forEach(target -> publisher.say(Kind.CHECK_FAILED, target.cluster(), wave.batch(), why));
         turn(FleetDecision.failed(
                 state,
                 where,

@@ -87,7 +87,7 @@ final class ReleaseLifecycle implements Release {
 
     /** Ends the release before anything was changed. */
     void refuse(String why) {
-        serial.execute(() -> ended(Outcome.REFUSED, why));
+        serial.execute(() -> ended(Outcome.REFUSED, Message.plain(why)));
     }
 
     /** Whether it was refused because the release to roll back is no longer under way. */
@@ -173,7 +173,7 @@ final class ReleaseLifecycle implements Release {
     }
 
     @Override
-    public List<String> changes() {
+    public List<Message> changes() {
         return TemplateChanges.of(spec.app(), places);
     }
 
@@ -237,9 +237,13 @@ final class ReleaseLifecycle implements Release {
                         spec,
                         Course.PREFLIGHT,
                         opener.other()
-                                .map(before -> "rolls the release before it back first: "
-                                        + before.picture().state())
-                                .orElse("preflight: every cluster is looked at before anything is changed"));
+                                .map(before -> Message.of(
+                                        "status.superseding",
+                                        "rolls the release before it back first: {0}",
+                                        before.picture().message()))
+                                .orElse(Message.of(
+                                        "status.preflight",
+                                        "preflight: every cluster is looked at before anything is changed")));
         return over ? StatusReports.ended(now, result.join()) : now;
     }
 
@@ -250,7 +254,7 @@ final class ReleaseLifecycle implements Release {
             publisher.hurry();
             CompletableFuture<Void> given = running == null ? CompletableFuture.completedFuture(null) : running.letGo();
             CompletableFuture<Void> before = opener.close();
-            ended(Outcome.OPEN, "this process stops driving it; run it again to go on");
+            ended(Outcome.OPEN, Message.plain("this process stops driving it; run it again to go on"));
             CompletableFuture.allOf(given, before).thenRun(() -> done.complete(null));
         });
         return done;
@@ -266,10 +270,11 @@ final class ReleaseLifecycle implements Release {
         @Override
         public void begin(ReleaseStart.Result.Open open, IfBusyChoice choice) {
             if (early.stopped() && !open.attached()) {
-                refuse(Message.english(
-                        "status.stopped-early", "stopped by {0} before anything was changed", early.by()));
+                refuse(Message.of("status.stopped-early", "stopped by {0} before anything was changed", early.by()));
             } else if (!id.isEmpty() && !open.release().equals(id) && !over(open)) {
-                ended(Outcome.OPEN, "release " + id + " is not under way any more: somebody else has ended it");
+                ended(
+                        Outcome.OPEN,
+                        Message.plain("release " + id + " is not under way any more: somebody else has ended it"));
             } else {
                 // a release that has begun once is opened again, whatever its clusters run by now
                 List<String> objections = open.attached() || !id.isEmpty()
@@ -289,7 +294,7 @@ final class ReleaseLifecycle implements Release {
         }
 
         @Override
-        public void refuse(String why) {
+        public void refuse(Message why) {
             // a release that has begun cannot end as refused
             ended(id.isEmpty() ? Outcome.REFUSED : Outcome.OPEN, why);
         }
@@ -343,12 +348,12 @@ final class ReleaseLifecycle implements Release {
         }
     }
 
-    private void ended(Outcome outcome, String reason) {
+    private void ended(Outcome outcome, Message reason) {
         if (result.isDone()) {
             return;
         }
         if (running != null) {
-            log.left(reason);
+            log.left(reason.text());
             result.complete(running.result(outcome, reason));
             return;
         }
@@ -376,6 +381,6 @@ final class ReleaseLifecycle implements Release {
         if (running != null) {
             running.detach();
         }
-        ended(Outcome.OPEN, "an error in the program stopped it: " + error + "; run it again to go on");
+        ended(Outcome.OPEN, Message.plain("an error in the program stopped it: " + error + "; run it again to go on"));
     }
 }

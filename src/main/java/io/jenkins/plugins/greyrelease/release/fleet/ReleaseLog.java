@@ -4,12 +4,11 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.runtime.AdminLog;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.logging.Level;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Logs one release for administrators: its start, pauses and end, and with level {@code FINE} each batch and write.
@@ -24,8 +23,8 @@ final class ReleaseLog {
 
     private final ReleaseSpec spec;
     private final String by;
-    /** Messages of failed checks; the longest first, since one may begin with another. */
-    private final List<String> verdicts = new ArrayList<>();
+    /** The messages of {@link #leaveOut}; the longest first, since one may begin with another. */
+    private final List<Message> failures = new ArrayList<>();
 
     private String release = "";
     /** The last message about a cluster that does not answer, or answers again. */
@@ -42,11 +41,11 @@ final class ReleaseLog {
         release = id;
     }
 
-    /** Adds a message of a failed check, which must not be logged. */
-    void leaveOut(String verdict) {
-        if (!verdict.isEmpty() && !verdicts.contains(verdict)) {
-            verdicts.add(verdict);
-            verdicts.sort(Comparator.comparingInt(String::length).reversed());
+    /** Adds a message with the code {@code release.check-failed}, whose last argument must not be logged. */
+    void leaveOut(Message failure) {
+        if (!failures.contains(failure)) {
+            failures.add(failure);
+            failures.sort(Comparator.comparingInt(each -> -each.text().length()));
         }
     }
 
@@ -81,7 +80,8 @@ final class ReleaseLog {
     }
 
     private String words(ReleaseEvent event) {
-        if (event.kind() == Kind.CHECK_FAILED && verdicts.contains(event.text())) {
+        if (event.kind() == Kind.CHECK_FAILED
+                && failures.stream().anyMatch(each -> each.arg(2).equals(event.message()))) {
             return "the check of batch " + event.batch() + " failed" + ELSEWHERE;
         }
         if (event.kind() == Kind.STARTED || event.kind() == Kind.ATTACHED) {
@@ -91,12 +91,12 @@ final class ReleaseLog {
         return withoutVerdicts(event.text());
     }
 
+    /** Works on text, because replies to commands quote the reason of a release without its code. */
     private String withoutVerdicts(String text) {
         String clean = text;
-        for (String each : verdicts) {
-            clean = Pattern.compile(": " + Pattern.quote(each) + "(?![\\p{L}\\p{N}])")
-                    .matcher(clean)
-                    .replaceAll(Matcher.quoteReplacement(ELSEWHERE));
+        for (Message each : failures) {
+            clean = clean.replace(
+                    each.text(), "check of batch " + each.arg(0) + " in " + each.arg(1) + " failed" + ELSEWHERE);
         }
         return clean;
     }

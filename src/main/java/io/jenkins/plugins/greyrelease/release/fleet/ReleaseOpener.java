@@ -68,7 +68,11 @@ final class ReleaseOpener {
         void begin(ReleaseStart.Result.Open open, IfBusyChoice choice);
 
         /** The release may not begin. */
-        void refuse(String why);
+        void refuse(Message why);
+
+        default void refuse(String why) {
+            refuse(Message.plain(why));
+        }
     }
 
     ReleaseOpener(
@@ -104,7 +108,7 @@ final class ReleaseOpener {
                 result.image(),
                 result.planHash(),
                 List.copyOf(clusters.values()),
-                result.reason());
+                result.message());
     }
 
     /** Stops opening, and stops driving the rollback of the other release. */
@@ -186,8 +190,7 @@ final class ReleaseOpener {
     private void again(ReleaseStart.Result.Unanswered unanswered, IfBusyChoice choice) {
         String problems = String.join("; ", unanswered.problems());
         if (early.stopped() && !unanswered.underWay()) {
-            door.refuse(
-                    Message.english("status.stopped-early", "stopped by {0} before anything was changed", early.by()));
+            door.refuse(Message.of("status.stopped-early", "stopped by {0} before anything was changed", early.by()));
             return;
         }
         if (!unanswered.underWay() && ++opened >= MOST_OPENINGS) {

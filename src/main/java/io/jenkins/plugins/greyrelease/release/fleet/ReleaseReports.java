@@ -17,6 +17,7 @@ import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.release.traffic.Track;
 import io.jenkins.plugins.greyrelease.release.version.RolledBackVersion;
 import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -34,7 +35,7 @@ final class ReleaseReports {
             Outcome outcome,
             FleetTracker tracker,
             Map<String, ClusterRollout> rollouts,
-            String reason) {
+            Message reason) {
         FleetState state = tracker.state();
         List<ClusterResult> clusters = state.standings().values().stream()
                 .map(standing ->
@@ -44,7 +45,7 @@ final class ReleaseReports {
                 release, outcome, image(state.spec(), rollouts), state.plan().hash(), clusters, reason);
     }
 
-    private static ClusterResult cluster(RolloutProgress standing, ClusterRollout rollout, String standsFor) {
+    private static ClusterResult cluster(RolloutProgress standing, ClusterRollout rollout, Message standsFor) {
         Ended ended =
                 switch (standing.stage()) {
                     case NEW -> Ended.NEW;
@@ -57,7 +58,7 @@ final class ReleaseReports {
         if (rollout.place().already()) {
             return new ClusterResult(standing.cluster(), Ended.NEW, standing.desired(), ClusterResult.RAN_ALREADY);
         }
-        String why = standsFor.isEmpty() ? rollout.status() : standsFor;
+        String why = (standsFor.isEmpty() ? rollout.status() : standsFor).text();
         return new ClusterResult(standing.cluster(), ended, open ? 0 : standing.desired(), open ? why : "");
     }
 
@@ -94,12 +95,8 @@ final class ReleaseReports {
         return String.join("\n", lines);
     }
 
-    static String suffix(String reason) {
-        return reason.isEmpty() ? "" : ": " + reason;
-    }
-
     /** One line per cluster. */
-    static String status(Map<String, ClusterRollout> rollouts, Map<String, String> trouble, String paused) {
+    static String status(Map<String, ClusterRollout> rollouts, Map<String, Message> trouble, String paused) {
         String lines = rollouts.entrySet().stream()
                 .map(e -> e.getKey() + ": "
                         + trouble.getOrDefault(e.getKey(), e.getValue().status()))

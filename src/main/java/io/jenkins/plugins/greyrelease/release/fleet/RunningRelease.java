@@ -187,13 +187,9 @@ final class RunningRelease {
     }
 
     /** The release's state as a result. */
-    ReleaseResult result(Outcome outcome, String why) {
+    ReleaseResult result(Outcome outcome, Message why) {
         return ReleaseReports.of(
-                release,
-                outcome,
-                tracker,
-                rollouts,
-                outcome == Outcome.RELEASED || !why.isEmpty() ? why : reason().text());
+                release, outcome, tracker, rollouts, outcome == Outcome.RELEASED || !why.isEmpty() ? why : reason());
     }
 
     /** Reacts to the events of one cluster, until the release is closed. */
@@ -237,13 +233,13 @@ final class RunningRelease {
         @Override
         public void resumed() {
             thenStep(() -> {
-                tracker.trouble(cluster, "");
+                tracker.trouble(cluster, Message.NONE);
                 parts.publisher().say(Kind.RESUMED, cluster, 0, "the reason for the pause is gone; goes on");
             });
         }
 
         @Override
-        public void unreachable(String description) {
+        public void unreachable(Message description) {
             thenStep(() -> {
                 tracker.trouble(cluster, description);
                 parts.publisher().say(Kind.UNREACHABLE, cluster, 0, description);
@@ -254,7 +250,7 @@ final class RunningRelease {
         @Override
         public void reachable() {
             thenStep(() -> {
-                tracker.trouble(cluster, "");
+                tracker.trouble(cluster, Message.NONE);
                 parts.publisher()
                         .say(Kind.REACHABLE, cluster, 0, Message.of("event.reachable", "answers again; goes on"));
                 answering(true);
@@ -288,7 +284,7 @@ final class RunningRelease {
         }
 
         @Override
-        public void log(Kind kind, String text) {
+        public void log(Kind kind, Message text) {
             if (!closed) {
                 parts.publisher().say(kind, cluster, 0, text);
             }
@@ -440,7 +436,7 @@ final class RunningRelease {
         Message reason = outcome == Outcome.RELEASED
                 ? Message.plain(ReleaseReports.released(rollouts, open.nothing()))
                 : reason();
-        ReleaseResult result = result(outcome, reason.text());
+        ReleaseResult result = result(outcome, reason);
         parts.publisher().end(result, reason, ReleaseReports.takenBack(result.outcome(), spec, rollouts));
         parts.publisher().flush().whenComplete((done, failure) -> parts.serial().execute(() -> {
             CompletableFuture<?>[] ends =

@@ -27,7 +27,8 @@ final class StatusReports {
     private StatusReports() {}
 
     /** A release that has changed nothing yet, or never did. */
-    static ReleaseStatus before(ReleaseSpec spec, Course course, String state) {
+    static ReleaseStatus before(ReleaseSpec spec, Course course, Message state) {
+        Message standing = Message.of("status.not-begun", "not begun");
         Message change = PlanBinding.describe(PlanBinding.change(spec.change()));
         return new ReleaseStatus(
                 "",
@@ -35,22 +36,12 @@ final class StatusReports {
                 spec.namespace(),
                 (change.args().isEmpty() ? change : change.arg(0)).text(),
                 course,
-                state,
+                state.text(),
                 spec.clusters().stream()
                         .map(cluster -> new ClusterPicture(
-                                cluster,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                Part.NOT_BEGUN,
-                                Message.english("status.not-begun", "not begun"),
-                                false,
-                                null))
-                        .toList());
+                                cluster, 0, 0, 0, 0, 0, 0, 0, Part.NOT_BEGUN, standing.text(), false, null, standing))
+                        .toList(),
+                state);
     }
 
     /** A release that has begun. */
@@ -58,41 +49,45 @@ final class StatusReports {
         FleetState state = tracker.state();
         Course course = state.paused() ? Course.PAUSED : course(state);
         Map<String, Integer> batches = batches(state);
+        Message words = words(course, tracker, state);
         return new ReleaseStatus(
                 release,
                 state.spec().app(),
                 state.spec().namespace(),
                 ReleaseReports.image(state.spec(), rollouts),
                 course,
-                words(course, tracker, state),
+                words.text(),
                 rollouts.values().stream()
                         .map(rollout -> cluster(
                                 tracker,
                                 state,
                                 rollout,
                                 batches.getOrDefault(rollout.place().name(), 0)))
-                        .toList());
+                        .toList(),
+                words);
     }
 
     /** The same at its end. */
     static ReleaseStatus ended(ReleaseStatus last, ReleaseResult result) {
-        String how =
+        Message how =
                 switch (result.outcome()) {
-                    case RELEASED -> Message.english("status.released", "released");
-                    case PARTLY -> "released in part of the clusters";
-                    case ROLLED_BACK -> Message.english("status.rolled-back", "rolled back");
-                    case SUPERSEDED -> Message.english("status.superseded", "superseded");
-                    case REFUSED -> "refused, nothing was changed";
-                    case OPEN -> "left open";
+                    case RELEASED -> Message.of("status.released", "released");
+                    case PARTLY -> Message.of("status.partly", "released in part of the clusters");
+                    case ROLLED_BACK -> Message.of("status.rolled-back", "rolled back");
+                    case SUPERSEDED -> Message.of("status.superseded", "superseded");
+                    case REFUSED -> Message.of("status.refused", "refused, nothing was changed");
+                    case OPEN -> Message.of("status.left-open", "left open");
                 };
+        Message words = how.with(result.message());
         return new ReleaseStatus(
                 last.release(),
                 last.app(),
                 last.namespace(),
                 last.image(),
                 Course.ENDED,
-                how + ReleaseReports.suffix(result.reason()),
-                last.clusters());
+                words.text(),
+                last.clusters(),
+                words);
     }
 
     private static Course course(FleetState state) {
@@ -103,14 +98,15 @@ final class StatusReports {
         };
     }
 
-    private static String words(Course course, FleetTracker tracker, FleetState state) {
+    private static Message words(Course course, FleetTracker tracker, FleetState state) {
         return switch (course) {
-            case PAUSED -> FleetTracker.paused(tracker.pausedFor()).text();
-            case PROMOTING -> "all clusters go to the new version without further checks";
+            case PAUSED -> FleetTracker.paused(tracker.pausedFor());
+            case PROMOTING ->
+                Message.of("status.promoting", "all clusters go to the new version without further checks");
             case BACK ->
-                tracker.reason().text().isEmpty()
-                        ? "rolls back in all clusters"
-                        : tracker.rollsBack().text();
+                tracker.reason().isEmpty()
+                        ? Message.of("status.all-roll-back", "rolls back in all clusters")
+                        : tracker.rollsBack();
             default -> tracker.troubled().isEmpty() ? underWay(state) : heldUp(tracker, state);
         };
     }
@@ -118,29 +114,27 @@ final class StatusReports {
     /**
      * The release waits for clusters that do not answer. In the others it is paused until a person has done something.
      */
-    private static String heldUp(FleetTracker tracker, FleetState state) {
-        Map<Boolean, List<String>> clusters = tracker.troubled().stream()
+    private static Message heldUp(FleetTracker tracker, FleetState state) {
+        Map<Boolean, String> clusters = tracker.troubled().stream()
                 .collect(Collectors.partitioningBy(
-                        cluster -> state.standing(cluster).unreachable()));
-        return Stream.of(words("is paused in ", clusters.get(false)), words("waits for ", clusters.get(true)))
-                .filter(words -> !words.isEmpty())
-                .collect(Collectors.joining("; "));
-    }
-
-    private static String words(String what, List<String> clusters) {
-        return clusters.isEmpty() ? "" : what + String.join(", ", clusters);
+                        cluster -> state.standing(cluster).unreachable(), Collectors.joining(", ")));
+        return Message.list(Stream.of(
+                        Message.of("status.paused-in", "is paused in {0}", clusters.get(false)),
+                        Message.of("status.waits-for", "waits for {0}", clusters.get(true)))
+                .filter(each -> !each.arg(0).isEmpty())
+                .toList());
     }
 
     /** The waves that are under way: in {@code sequence} one of each cluster whose turn it is. */
-    private static String underWay(FleetState state) {
-        String waves = state.groups().stream()
+    private static Message underWay(FleetState state) {
+        List<Message> waves = state.groups().stream()
                 .filter(group -> !group.left() && group.clusters().stream().anyMatch(cluster -> begun(state, cluster)))
                 .flatMap(group ->
                         group.waves(state.plan()).stream().skip(group.passed()).limit(1))
                 .filter(wave -> wave.targets().stream().anyMatch(target -> begun(state, target.cluster())))
                 .map(wave -> wave(state, wave))
-                .collect(Collectors.joining("; "));
-        return waves.isEmpty() ? Message.english("status.in-progress", "under way") : waves;
+                .toList();
+        return waves.isEmpty() ? Message.of("status.in-progress", "under way") : Message.list(waves);
     }
 
     private static boolean begun(FleetState state, String cluster) {
@@ -148,19 +142,19 @@ final class StatusReports {
         return stage == Stage.FORWARD || stage == Stage.RESERVED;
     }
 
-    private static String wave(FleetState state, Wave wave) {
+    private static Message wave(FleetState state, Wave wave) {
         boolean there = wave.targets().stream()
                 .allMatch(target -> state.standing(target.cluster()).reached() >= wave.batch());
         List<String> clusters =
                 wave.targets().stream().map(Wave.Target::cluster).toList();
         return there
-                ? Message.english(
+                ? Message.of(
                         "status.check",
                         "check of batch {0} of {1} in {2}",
                         wave.batch(),
                         wave.batches(),
                         String.join(", ", clusters))
-                : Message.english(
+                : Message.of(
                         "status.batch",
                         "batch {0} of {1} in {2}",
                         wave.batch(),
@@ -176,9 +170,10 @@ final class StatusReports {
         // a batch that an earlier process had begun is known from the labels
         int begun = Math.max(standing.reached(), rollout.place().batch());
         int batch = rollout.goal() instanceof RolloutGoal.Grow grow ? grow.batch() : begun;
-        String trouble = tracker.standsFor(name);
+        Message trouble = tracker.standsFor(name);
         boolean settled = part == Part.NEW || part == Part.OLD;
-        String now = part == Part.NOT_BEGUN && trouble.isEmpty() ? "" : trouble.isEmpty() ? rollout.status() : trouble;
+        Message now = part == Part.NOT_BEGUN || !trouble.isEmpty() ? trouble : rollout.status();
+        Message words = title(standing, part, rollout.place().already()).with(settled ? Message.NONE : now);
         return new ClusterPicture(
                 name,
                 part == Part.NEW ? batches : batch,
@@ -189,9 +184,10 @@ final class StatusReports {
                 pods.newPods(),
                 pods.newReady(),
                 part,
-                title(standing, part, rollout.place().already()) + (settled ? "" : ReleaseReports.suffix(now)),
+                words.text(),
                 !settled && (!trouble.isEmpty() || standing.unreachable()),
-                settled ? null : rollout.routed());
+                settled ? null : rollout.routed(),
+                words);
     }
 
     /** How many batches concern each cluster: counted once for all, since a fleet may be large. */
@@ -216,17 +212,19 @@ final class StatusReports {
         };
     }
 
-    private static String title(RolloutProgress standing, Part part, boolean already) {
+    private static Message title(RolloutProgress standing, Part part, boolean already) {
         return switch (part) {
-            case NOT_BEGUN -> Message.english("status.not-started", "not its turn");
+            case NOT_BEGUN -> Message.of("status.not-started", "not its turn");
             case UNDER_WAY ->
                 standing.stage() == Stage.PROMOTING
-                        ? "to the new version"
-                        : Message.english("status.in-progress", "under way");
+                        ? Message.of("status.to-new", "to the new version")
+                        : Message.of("status.in-progress", "under way");
             case NEW ->
-                already ? "ran the new version already" : Message.english("status.runs-new", "runs the new version");
-            case GOING_BACK -> "rolls back";
-            case OLD -> Message.english("status.runs-old", "runs the old version again");
+                already
+                        ? Message.of("status.ran-already", "ran the new version already")
+                        : Message.of("status.runs-new", "runs the new version");
+            case GOING_BACK -> Message.of("status.rolls-back", "rolls back");
+            case OLD -> Message.of("status.runs-old", "runs the old version again");
         };
     }
 

@@ -21,12 +21,12 @@ public final class ImageChanges {
 
     /** What looks like an oversight, in the same form. */
     static List<String> doubts(Collection<RolloutContext> places) {
-        return lines(places, ImageChanges::doubts);
+        return lines(places, (before, after) -> Message.texts(doubts(before, after)));
     }
 
     /** Images of another repository than before, or without a tag, in the same form. */
     public static List<String> fromElsewhere(Collection<RolloutContext> places) {
-        return lines(places, ImageChanges::fromElsewhere);
+        return lines(places, (before, after) -> Message.texts(fromElsewhere(before, after)));
     }
 
     /** Lines for all clusters. A line that is true for some of them only begins with their names. */
@@ -83,7 +83,7 @@ public final class ImageChanges {
                 .filter(each -> changes(old, each))
                 .forEach(each -> where.computeIfAbsent(
                                 old.get(each.getName()) + " → " + each.getImage(), same -> new ArrayList<>())
-                        .add(words(after, each)));
+                        .add(words(after, each).text()));
         return where.entrySet().stream()
                 .map(each -> each.getKey() + " in " + String.join(", ", each.getValue()))
                 .toList();
@@ -93,26 +93,28 @@ public final class ImageChanges {
      * Images of another repository than before or without a tag, and containers that keep an image of a repository that
      * changes elsewhere.
      */
-    static List<String> doubts(PodTemplateSpec before, PodTemplateSpec after) {
-        return Stream.concat(fromElsewhere(before, after).stream(), left(before, after).stream())
+    static List<Message> doubts(PodTemplateSpec before, PodTemplateSpec after) {
+        return Stream.concat(
+                        fromElsewhere(before, after).stream(),
+                        left(before, after).stream().map(Message::plain))
                 .toList();
     }
 
-    private static List<String> fromElsewhere(PodTemplateSpec before, PodTemplateSpec after) {
+    private static List<Message> fromElsewhere(PodTemplateSpec before, PodTemplateSpec after) {
         Map<String, String> old = images(before);
-        Stream<String> elsewhere = all(after)
+        Stream<Message> elsewhere = all(after)
                 .filter(each -> changes(old, each))
                 .filter(each -> !PodImages.path(old.get(each.getName())).equals(PodImages.path(each.getImage())))
-                .map(each -> Message.english(
+                .map(each -> Message.of(
                         "briefing.other-repository",
                         "another repository than the one that runs: {0} has {1} and gets {2}",
                         words(after, each),
                         PodImages.repository(old.get(each.getName())),
                         PodImages.repository(each.getImage())));
-        Stream<String> untagged = all(after)
+        Stream<Message> untagged = all(after)
                 .filter(each -> changes(old, each))
                 .filter(each -> isNamed(old.get(each.getName())) && !isNamed(each.getImage()))
-                .map(each -> Message.english(
+                .map(each -> Message.of(
                         "briefing.no-tag",
                         "no tag: {0} gets {1}, which is whatever 'latest' is when a pod starts",
                         words(after, each),
@@ -155,11 +157,11 @@ public final class ImageChanges {
                 .collect(Collectors.toMap(Container::getName, Container::getImage, (one, other) -> one));
     }
 
-    private static String words(PodTemplateSpec template, Container container) {
+    private static Message words(PodTemplateSpec template, Container container) {
         boolean init = PodImages.inits(template.getSpec())
                 .anyMatch(each -> each.getName().equals(container.getName()));
         return init
-                ? "init container " + container.getName()
-                : Message.english("briefing.container", "container {0}", container.getName());
+                ? Message.of("briefing.init-container", "init container {0}", container.getName())
+                : Message.of("briefing.container", "container {0}", container.getName());
     }
 }

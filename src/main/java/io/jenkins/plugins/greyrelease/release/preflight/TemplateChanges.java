@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.jenkins.plugins.greyrelease.release.PodImages;
 import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.runtime.Json;
-import java.util.ArrayList;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class TemplateChanges {
      * The changes in the first of these clusters that knows both versions, after remarks about the images; empty: none
      * knows both.
      */
-    public static List<String> of(String app, Collection<RolloutContext> places) {
+    public static List<Message> of(String app, Collection<RolloutContext> places) {
         return places.stream()
                 .filter(place -> place.old().isPresent() && place.fresh().isPresent())
                 .findFirst()
@@ -42,34 +42,34 @@ public final class TemplateChanges {
                                 ImageChanges.doubts(
                                         place.old().get(), place.fresh().get())
                                         .stream(),
-                                of(app, place.old().get(), place.fresh().get()).stream())
+                                of(app, place.old().get(), place.fresh().get()).stream()
+                                        .map(Message::plain))
                         .toList())
                 .orElse(List.of());
     }
 
     /** A line for each part that differs: images first, above all that of the app's own container, then by name. */
     public static List<String> of(String app, PodTemplateSpec before, PodTemplateSpec after) {
-        List<String> lines = new ArrayList<>();
-        compare("", Json.valueToTree(before), Json.valueToTree(after), lines);
-        List<String> images = new ArrayList<>(Stream.concat(
-                        PodImages.ownFirst(app, after).stream()
-                                .map(container -> "spec.containers." + container.getName() + ".image: "),
-                        PodImages.inits(after.getSpec())
-                                .map(container -> "spec.initContainers." + container.getName() + ".image: "))
-                .flatMap(path -> lines.stream().filter(line -> line.startsWith(path)))
-                .toList());
-        lines.removeAll(images);
-        lines.addAll(0, images);
-        return lines;
+        Map<String, String> changes = new LinkedHashMap<>();
+        compare("", Json.valueToTree(before), Json.valueToTree(after), changes);
+        Stream<String> images = Stream.concat(
+                PodImages.ownFirst(app, after).stream()
+                        .map(container -> "spec.containers." + container.getName() + ".image"),
+                PodImages.inits(after.getSpec())
+                        .map(container -> "spec.initContainers." + container.getName() + ".image"));
+        return Stream.concat(images.filter(changes::containsKey), changes.keySet().stream())
+                .distinct()
+                .map(path -> path + ": " + changes.get(path))
+                .toList();
     }
 
-    private static void compare(String path, JsonNode before, JsonNode after, List<String> lines) {
+    private static void compare(String path, JsonNode before, JsonNode after, Map<String, String> changes) {
         if (before.equals(after)) {
             return;
         }
         boolean leaf = before.isValueNode() || after.isValueNode() || path.matches(".*\\.env\\.[^.]+");
         if (leaf || before.isMissingNode() && !path.isEmpty() || after.isMissingNode() && !path.isEmpty()) {
-            lines.add(path + ": " + how(path, before, after));
+            changes.put(path, how(path, before, after));
             return;
         }
         Map<String, JsonNode> old = parts(before);
@@ -81,7 +81,7 @@ public final class TemplateChanges {
                     path.isEmpty() ? name : path + "." + name,
                     old.getOrDefault(name, MissingNode.getInstance()),
                     fresh.getOrDefault(name, MissingNode.getInstance()),
-                    lines);
+                    changes);
         }
     }
 

@@ -67,8 +67,8 @@ public record RolloutTerms(
      *
      * @param wanted whether it is the one with {@link #template}
      */
-    public String version(boolean wanted) {
-        return wanted == revert ? Message.english("status.old", "old") : Message.english("status.new", "new");
+    public Message version(boolean wanted) {
+        return wanted == revert ? Message.of("status.old", "old") : Message.of("status.new", "new");
     }
 
     /** Name of the canary Deployment. */

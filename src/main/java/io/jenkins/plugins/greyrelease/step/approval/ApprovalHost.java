@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.step.approval;
 import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.approval.ApproverDirectory;
 import io.jenkins.plugins.greyrelease.approval.VoteSubject;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.util.List;
 import java.util.Optional;
@@ -35,12 +36,12 @@ public interface ApprovalHost {
     VoteSubject ballot();
 
     /** The summary for voters, in lines of plain text. */
-    default List<String> briefing() {
+    default List<Message> briefing() {
         return List.of();
     }
 
     /** A warning if a step before the approval, in the same check, has made the build's result worse. */
-    default Optional<String> warning() {
+    default Optional<Message> warning() {
         return Optional.empty();
     }
 

@@ -38,10 +38,9 @@ public final class ApprovalNotes {
      */
     public static ApprovalNote note(Approval approval, List<Approval.Note> news) {
         VoteSubject ballot = approval.ballot();
-        Message message = news.stream()
-                .map(Approval.Note::message)
-                .reduce(ApprovalNotes::join)
-                .orElseGet(() -> request(approval));
+        Message message = news.isEmpty()
+                ? request(approval)
+                : Message.list(news.stream().map(Approval.Note::message).toList());
         String outcome =
                 news.isEmpty() ? ApprovalNote.REQUESTED : approval.outcome().name();
         boolean voted = !approval.casts().isEmpty();
@@ -50,11 +49,6 @@ public final class ApprovalNotes {
                 : ApprovalJson.vote(
                         approval.casts().get(approval.casts().size() - 1).vote());
         return new ApprovalNote(List.of(ballot.cluster().split(" ")), batch(ballot.batch()), message, outcome, json);
-    }
-
-    /** Two notes as one message. */
-    static Message join(Message first, Message next) {
-        return Message.of("list", "{0}; {1}", first, next);
     }
 
     private static Message request(Approval approval) {

@@ -60,7 +60,7 @@ public final class ApprovalRun {
             host.log(ApprovalText.begins(now, args));
             // the clusters know then whom the release waits for
             host.kept(now, List.of());
-            host.warning().map(Message::plain).ifPresent(new Elsewhere()::note);
+            host.warning().ifPresent(new Elsewhere()::note);
         }
         now.deadline().ifPresent(this::look);
         args.reminders().ifPresent(this::remindAfter);
@@ -77,7 +77,7 @@ public final class ApprovalRun {
     }
 
     /** The present summary for voters, in lines of plain text. */
-    public List<String> briefing() {
+    public List<Message> briefing() {
         return host.briefing();
     }
 
@@ -93,10 +93,9 @@ public final class ApprovalRun {
             show();
         }
         List<Approval.Note> notes = record.get().notes();
-        return notes.subList(Math.min(before, notes.size()), notes.size()).stream()
+        return Message.list(notes.subList(Math.min(before, notes.size()), notes.size()).stream()
                 .map(Approval.Note::message)
-                .reduce(ApprovalNotes::join)
-                .orElse(Message.NONE);
+                .toList());
     }
 
     /** Asks again if the release, the batch or the image has changed since the question was shown. */
@@ -157,7 +156,7 @@ public final class ApprovalRun {
      *
      * @param why in words, such as who stopped the run
      */
-    public void withdraw(String why) {
+    public void withdraw(Message why) {
         advance(approval -> approval.withdrawn(why, host.scheduler().now()));
     }
 
@@ -217,7 +216,7 @@ public final class ApprovalRun {
 
     private void show() {
         Approval now = record.get();
-        List<String> told = new ArrayList<>();
+        List<Message> told = new ArrayList<>();
         now.oneMore(host.people()).ifPresent(told::add);
         told.addAll(host.briefing());
         host.show(question(now, told));
@@ -227,7 +226,7 @@ public final class ApprovalRun {
         }
     }
 
-    private VoteRequest question(Approval now, List<String> told) {
+    private VoteRequest question(Approval now, List<Message> told) {
         return new VoteRequest(
                 ApprovalText.question(now),
                 ApprovalText.briefing(now, args, told),

@@ -45,23 +45,23 @@ public final class ApprovalSummary {
      * @param warning see {@link ApprovalHost#warning}
      * @param commits the newest first
      */
-    public static List<String> of(
-            Optional<Release> release, VoteSubject ballot, Optional<String> warning, List<Commit> commits) {
-        List<String> lines = new ArrayList<>();
+    public static List<Message> of(
+            Optional<Release> release, VoteSubject ballot, Optional<Message> warning, List<Commit> commits) {
+        List<Message> lines = new ArrayList<>();
         warning.ifPresent(lines::add);
         release.ifPresent(under -> {
             lines.addAll(standings(under.picture().clusters(), ballot));
             lines.addAll(course(under.soFar(), ballot));
             lines.addAll(changes(under.changes()));
             lines.addAll(first(
-                    "new in the configuration:",
+                    Message.of("briefing.config", "new in the configuration:"),
                     under.configChanges().stream().map(ApprovalSummary::bounded).toList(),
                     MOST_CONFIG));
             lines.addAll(first(
-                    "lines of the pod template that change:",
+                    Message.of("briefing.patched", "lines of the pod template that change:"),
                     under.patchedLines().stream().map(ApprovalSummary::bounded).toList(),
                     MOST_CONFIG));
-            lines.addAll(under.notApplied());
+            lines.addAll(Message.plain(under.notApplied()));
         });
         lines.addAll(commits(commits));
         return lines;
@@ -71,7 +71,7 @@ public final class ApprovalSummary {
      * How far the clusters are; in a large fleet first those that the vote is for, then others in which something
      * happens.
      */
-    static List<String> standings(List<ClusterPicture> clusters, VoteSubject ballot) {
+    static List<Message> standings(List<ClusterPicture> clusters, VoteSubject ballot) {
         Set<String> asked = Set.copyOf(clusters(ballot));
         List<ClusterPicture> shown = clusters.size() <= MOST_CLUSTERS
                 ? clusters
@@ -81,13 +81,13 @@ public final class ApprovalSummary {
                                 .thenComparing(each -> !MOVING.contains(each.part())))
                         .limit(MOST_CLUSTERS)
                         .toList();
-        List<String> lines =
+        List<Message> lines =
                 new ArrayList<>(shown.stream().map(ApprovalSummary::standing).toList());
         Map<Part, Integer> rest = new EnumMap<>(Part.class);
         clusters.forEach(each -> rest.merge(each.part(), 1, Integer::sum));
         shown.forEach(each -> rest.merge(each.part(), -1, Integer::sum));
         if (shown.size() < clusters.size()) {
-            lines.add(Message.english(
+            lines.add(Message.of(
                     "briefing.more-clusters",
                     "and {0} more clusters: {1}",
                     clusters.size() - shown.size(),
@@ -113,8 +113,8 @@ public final class ApprovalSummary {
         return Stream.of(ballot.cluster().split(" ")).distinct().toList();
     }
 
-    private static String standing(ClusterPicture cluster) {
-        return Message.english(
+    private static Message standing(ClusterPicture cluster) {
+        return Message.of(
                 "briefing.cluster",
                 "{0}: batch {1}/{2}, {3} of {4} pods are new and ready; {5}",
                 cluster.cluster(),
@@ -122,40 +122,41 @@ public final class ApprovalSummary {
                 cluster.batches(),
                 cluster.newReady(),
                 cluster.desired(),
-                cluster.standing());
+                cluster.message());
     }
 
     /** How the batch to approve went, the last check before it, and all warnings since the release began. */
-    static List<String> course(List<ReleaseEvent> soFar, VoteSubject ballot) {
+    static List<Message> course(List<ReleaseEvent> soFar, VoteSubject ballot) {
         List<String> clusters = clusters(ballot);
-        List<String> lines = new ArrayList<>();
+        List<Message> lines = new ArrayList<>();
         for (String cluster : clusters.subList(0, Math.min(MOST_CLUSTERS, clusters.size()))) {
             last(soFar, Kind.BATCH_REACHED, Optional.of(cluster))
                     .map(event -> after(
                             soFar,
                             Kind.BATCH_STARTED,
                             event,
-                            Message.english(
+                            Message.of(
                                     "briefing.batch",
                                     "batch {0} in {1}: {2}",
                                     event.batch(),
                                     cluster,
-                                    bounded(event.text()))))
+                                    bounded(event.message()))))
                     .ifPresent(lines::add);
         }
         if (clusters.size() > MOST_CLUSTERS) {
-            lines.add("the batch is in " + (clusters.size() - MOST_CLUSTERS) + " more clusters");
+            lines.add(Message.of(
+                    "briefing.batch-elsewhere", "the batch is in {0} more clusters", clusters.size() - MOST_CLUSTERS));
         }
         soFar.stream()
                 .filter(event -> event.kind() == Kind.CHECK_PASSED || event.kind() == Kind.UNCHECKED)
                 .reduce((before, next) -> next)
                 .map(event -> event.kind() == Kind.UNCHECKED
-                        ? event.cluster().orElse("") + ": " + event.text()
+                        ? Message.plain(event.cluster().orElse("") + ": " + event.text())
                         : after(
                                 soFar,
                                 Kind.BATCH_REACHED,
                                 event,
-                                Message.english(
+                                Message.of(
                                         "briefing.last-check",
                                         "the last check: batch {0} in {1} passed",
                                         event.batch(),
@@ -168,11 +169,11 @@ public final class ApprovalSummary {
                 .toList();
         warnings.stream()
                 .skip(Math.max(0, warnings.size() - MOST_WARNINGS))
-                .map(event -> Message.english(
+                .map(event -> Message.of(
                         "briefing.warning",
                         "warned of, in {0}: {1}",
                         event.cluster().orElse(""),
-                        bounded(event.text())))
+                        bounded(event.message())))
                 .forEach(lines::add);
         return lines;
     }
@@ -185,7 +186,7 @@ public final class ApprovalSummary {
     }
 
     /** How long the batch took since the event {@code begin}; empty if unknown. */
-    private static String after(List<ReleaseEvent> soFar, Kind begin, ReleaseEvent end, String line) {
+    private static Message after(List<ReleaseEvent> soFar, Kind begin, ReleaseEvent end, Message line) {
         return soFar.stream()
                 .filter(event -> event.kind() == begin
                         && event.cluster().equals(end.cluster())
@@ -194,56 +195,57 @@ public final class ApprovalSummary {
                 .reduce((before, next) -> next)
                 .map(event -> Duration.ofSeconds(
                         Duration.between(event.at(), end.at()).toSeconds()))
-                .map(took -> Message.english("briefing.took", "{0} (after {1})", line, Durations.shown(took)))
+                .map(took -> Message.of("briefing.took", "{0} (after {1})", line, Durations.shown(took)))
                 .orElse(line);
     }
 
-    private static String bounded(String text) {
-        return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
+    private static Message bounded(Object value) {
+        String text = value.toString();
+        return text.length() <= LONGEST ? Message.from(value) : Message.plain(text.substring(0, LONGEST) + "…");
+    }
+
+    private static Message indented(Object line) {
+        return Message.of("briefing.indented", "  {0}", line);
     }
 
     /** The changes in the pod template. */
-    static List<String> changes(List<String> changes) {
-        return first(Message.english("briefing.changes", "new in the pods:"), changes, MOST_CHANGES);
+    static List<Message> changes(List<Message> changes) {
+        return first(Message.of("briefing.changes", "new in the pods:"), changes, MOST_CHANGES);
     }
 
-    private static List<String> first(String title, List<String> changes, int most) {
-        List<String> lines = new ArrayList<>();
+    private static List<Message> first(Message title, List<Message> changes, int most) {
+        List<Message> lines = new ArrayList<>();
         if (!changes.isEmpty()) {
             lines.add(title);
-            changes.stream().limit(most).forEach(change -> lines.add("  " + change));
+            changes.stream().limit(most).forEach(change -> lines.add(indented(change)));
         }
         if (changes.size() > most) {
-            lines.add("  " + Message.english("briefing.more", "and {0} more", changes.size() - most));
+            lines.add(indented(Message.of("briefing.more", "and {0} more", changes.size() - most)));
         }
         return lines;
     }
 
     /** The commits since the last successful run. */
-    static List<String> commits(List<Commit> commits) {
+    static List<Message> commits(List<Commit> commits) {
         if (commits.isEmpty()) {
             return List.of();
         }
-        List<String> lines = new ArrayList<>();
         String authors = commits.stream().map(Commit::author).distinct().collect(Collectors.joining(", "));
-        lines.add(
+        return first(
                 commits.size() == 1
-                        ? Message.english(
+                        ? Message.of(
                                 "briefing.commit",
                                 "1 commit since the last run that succeeded, by {0}:",
                                 bounded(authors))
-                        : Message.english(
+                        : Message.of(
                                 "briefing.commits",
                                 "{0} commits since the last run that succeeded, by {1}:",
                                 commits.size(),
-                                bounded(authors)));
-        commits.stream()
-                .limit(MOST_COMMITS)
-                .forEach(commit ->
-                        lines.add("  " + commit.id() + " " + commit.author() + ": " + bounded(commit.message())));
-        if (commits.size() > MOST_COMMITS) {
-            lines.add("  " + Message.english("briefing.more", "and {0} more", commits.size() - MOST_COMMITS));
-        }
-        return lines;
+                                bounded(authors)),
+                commits.stream()
+                        .map(commit ->
+                                Message.plain(commit.id() + " " + commit.author() + ": " + bounded(commit.message())))
+                        .toList(),
+                MOST_COMMITS);
     }
 }

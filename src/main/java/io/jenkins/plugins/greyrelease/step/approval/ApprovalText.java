@@ -38,35 +38,35 @@ final class ApprovalText {
     }
 
     /** The question to voters, in one line. */
-    static String question(Approval approval) {
-        String line = lines(approval).get(0);
+    static Message question(Approval approval) {
+        Message line = lines(approval).get(0);
         if (approval.outcome() instanceof ApprovalOutcome.Open open) {
             if (open.enough()) {
-                return Message.english(
+                return Message.of(
                         "briefing.question-window", "{0} (enough said yes; it waits for the release window)", line);
             }
             return open.quorum() == 1
                     ? line
-                    : Message.english(
+                    : Message.of(
                             "briefing.question-vote", "{0} (vote {1} of {2})", line, open.yes() + 1, open.quorum());
         }
         return line;
     }
 
-    private static List<String> lines(Approval approval) {
-        return approval.message().strip().lines().toList();
+    private static List<Message> lines(Approval approval) {
+        return Message.plain(approval.message().strip().lines().toList());
     }
 
     /** What voters should know before they answer. */
-    static List<String> briefing(Approval approval, ManualApprovalArgs args, List<String> briefing) {
-        List<String> asked = lines(approval);
-        List<String> lines = new ArrayList<>(asked.subList(1, asked.size()));
+    static List<Message> briefing(Approval approval, ManualApprovalArgs args, List<Message> briefing) {
+        List<Message> asked = lines(approval);
+        List<Message> lines = new ArrayList<>(asked.subList(1, asked.size()));
         if (approval.ballot().ofRelease()) {
-            lines.add(approval.ballot().words());
+            lines.add(approval.ballot().message());
         }
         lines.addAll(briefing);
         args.ticket()
-                .ifPresent(ticket -> lines.add(Message.english(
+                .ifPresent(ticket -> lines.add(Message.of(
                         "briefing.ticket",
                         "or, when its comment shows {0}, in the ticket: {1}",
                         approval.code(),

@@ -75,7 +75,7 @@ public final class ClickedVote {
                             "'accounts' of the notification says that this is {0}, whom nobody knows here",
                             person)));
         } else {
-            taker.vote(new Vote(known.get(), click.yes(), now, "", "Slack, click " + click.id(), asked.ballot()));
+            taker.vote(new Vote(known.get(), click.yes(), now, "", Vote.SLACK_CLICK + click.id(), asked.ballot()));
         }
     }
 }

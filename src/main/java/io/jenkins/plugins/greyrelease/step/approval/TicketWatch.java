@@ -183,7 +183,7 @@ final class TicketWatch implements VoteSource.Watch {
         if (asked.ballot().ofRelease()) {
             line.append("; ").append(asked.ballot().words());
         }
-        host.briefing().forEach(each -> line.append("; ").append(each.strip()));
+        host.briefing().forEach(each -> line.append("; ").append(each.text().strip()));
         line.setLength(Math.min(line.length(), LONGEST_LINE));
         return line + ". From now on, " + place.votes().how() + "; earlier changes do not count.";
     }

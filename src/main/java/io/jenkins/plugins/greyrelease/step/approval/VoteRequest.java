@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.step.approval;
 
 import io.jenkins.plugins.greyrelease.approval.ApprovalRules;
 import io.jenkins.plugins.greyrelease.approval.VoteSubject;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs.Comment;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,13 +20,20 @@ import java.util.stream.Stream;
  * @param comment whether the answer has one
  */
 public record VoteRequest(
-        String question, List<String> briefing, int number, VoteSubject ballot, ApprovalRules rules, Comment comment) {
+        Message question,
+        List<Message> briefing,
+        int number,
+        VoteSubject ballot,
+        ApprovalRules rules,
+        Comment comment) {
     public VoteRequest {
         briefing = List.copyOf(briefing);
     }
 
     /** All of it, in lines of plain text. */
     public String message() {
-        return Stream.concat(Stream.of(question), briefing.stream()).collect(Collectors.joining("\n"));
+        return Stream.concat(Stream.of(question), briefing.stream())
+                .map(Message::text)
+                .collect(Collectors.joining("\n"));
     }
 }

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.step.release;
 
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import java.util.ArrayList;
@@ -27,12 +28,13 @@ final class ReleaseOutcomes {
                     map(result));
         }
         return new StepOutcome(
-                status, result.reason(), map(result), status == Status.REFUSED && !unreachable.isEmpty());
+                status, result.message(), map(result), status == Status.REFUSED && !unreachable.isEmpty());
     }
 
     /** The outcome of a rollback that started no release, with the same keys as any other. */
     static StepOutcome unchanged(Status status, String reason) {
-        Map<String, Object> map = map(new ReleaseResult("", ReleaseResult.Outcome.RELEASED, "", "", List.of(), reason));
+        Map<String, Object> map =
+                map(new ReleaseResult("", ReleaseResult.Outcome.RELEASED, "", "", List.of(), Message.plain(reason)));
         map.put("outcome", ReleaseRun.UNCHANGED);
         return new StepOutcome(status, reason, map);
     }

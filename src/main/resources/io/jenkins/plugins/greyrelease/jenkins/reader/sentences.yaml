@@ -1,10 +1,10 @@
 # The codes of English sentences that are stored without a code, with Jenkins runs or in records.
-# Never change or remove a line: stored runs keep their wording.
+# Frozen: stored runs keep their wording, and new messages are stored with their code.
 
 # Sentences of formats 1 and 2
 '{0} (vote {1} of {2})': briefing.question-vote
 '{0} (enough said yes; it waits for the release window)': briefing.question-window
-'page': stored.page
+'page': approval.from-page
 '{0} of {1}': approval.votes
 'approved by {0}': approval.approved
 'rejected by {0}: {1}': approval.rejected-with-comment
@@ -34,10 +34,10 @@
 'the batch ({0}, now {1})': stored.the-batch-now
 'the batch ({0}, now {1}), {2}': stored.the-batch-now-2
 'the cluster ({0}, now {1})': stored.the-cluster-now
-'approved': stored.approved
-'rejected': stored.rejected
-'timed-out': stored.timed-out
-'withdrawn': stored.withdrawn
+'approved': approval.is-approved
+'rejected': approval.is-rejected
+'timed-out': approval.is-timed-out
+'withdrawn': approval.is-withdrawn
 'the step was stopped': briefing.step-stopped
 '{0} started the run, and duties are separate': stored.started-the-run-and-duties
 '{0} started the run that started this one, and duties are separate': stored.started-the-run-that-started
@@ -67,7 +67,7 @@
 'the question has changed since; vote on the newest message': approval.slack-outdated
 'it is not known who that is here; ''accounts'' of the notification can say it, as {0}': approval.slack-unmapped
 '''accounts'' of the notification says that this is {0}, whom nobody knows here': approval.slack-unknown
-'Slack, click {0}': stored.slack-click
+'Slack, click {0}': approval.from-slack
 '{0} moved {1} to {2} (change {3}), which does not count: {4}': stored.moved-to-change-which-does
 'it is the account that this run uses': approval.ticket-own-account
 'it is not known who that is here; ''accounts'' of jira can say it, as {0}': approval.ticket-unmapped
@@ -154,7 +154,7 @@
 'the failure of parallel branch {0}': status.failed-branch
 'the newer build {0}': status.newer-build
 
-# Later sentences. ChineseTest prints the lines to append.
+# Sentences that are written with their code today
 'batch {0} in {1}: {2}': briefing.batch
 'committed {0}': briefing.committed
 'container {0}': briefing.container

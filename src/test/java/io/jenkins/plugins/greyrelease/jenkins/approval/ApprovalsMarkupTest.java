@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.approval.Vote;
 import io.jenkins.plugins.greyrelease.approval.VoteSubject;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -25,7 +26,8 @@ class ApprovalsMarkupTest {
     private static final ApprovalsMarkup MARKUP =
             new ApprovalsMarkup(new PageReader(Language.ENGLISH, ZoneId.of("Asia/Shanghai")));
 
-    private static final Function<Approval, List<String>> KNOWN = approval -> List.of("new: <i>all</i>", "1 commit");
+    private static final Function<Approval, List<Message>> KNOWN =
+            approval -> Message.plain(List.of("new: <i>all</i>", "1 commit"));
 
     private final Town town = new Town().group("ops", "alice", "bob");
     private final Approval asked = Approval.ask(
@@ -61,7 +63,8 @@ class ApprovalsMarkupTest {
 
     @Test
     void addressesInTheBriefingAreLinksAndTimesAreThoseOfTheReader() {
-        assertThat(MARKUP.summary(List.of("since 2026-01-05T08:00:00Z", "all: https://ci.example/job/x/1/?a&b.")))
+        assertThat(MARKUP.summary(
+                        Message.plain(List.of("since 2026-01-05T08:00:00Z", "all: https://ci.example/job/x/1/?a&b."))))
                 .isEqualTo("<div class=\"grey-briefing\">since 2026-01-05 16:00:00\nall: <a"
                         + " href=\"https://ci.example/job/x/1/?a&amp;b\" rel=\"noopener noreferrer\">"
                         + "https://ci.example/job/x/1/?a&amp;b</a>.</div>");

@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.image.checkout.Git;
 import io.jenkins.plugins.greyrelease.jenkins.config.AuthorNames;
 import io.jenkins.plugins.greyrelease.jenkins.release.JobFolder;
 import io.jenkins.plugins.greyrelease.jenkins.release.Production;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -54,7 +55,7 @@ class DutiesTest {
     }
 
     private void assertAuthors(RunDouble run, String... people) {
-        assertThat(duties(run).unknown()).isEmpty();
+        assertThat(Message.texts(duties(run).unknown())).isEmpty();
         assertThat(duties(run).people().keySet())
                 .containsExactlyInAnyOrderElementsOf(
                         List.of(people).stream().map(JobFolder::mail).toList());
@@ -105,7 +106,7 @@ class DutiesTest {
         RunDouble deploy = jobs.run("deploy");
         deploy.startedBy(jobs.checkout("build"));
         assertAuthors(deploy, "eve");
-        assertThat(duties(jobs.run("deploy")).unknown())
+        assertThat(Message.texts(duties(jobs.run("deploy")).unknown()))
                 .as("started by nobody's run")
                 .containsExactly("what is released was checked out neither in this run nor in one that started it");
     }
@@ -116,7 +117,7 @@ class DutiesTest {
         build.startedBy("Dave");
         RunDouble run = jobs.checkout("main");
         run.startedBy(build);
-        assertThat(duties(run).people()).containsEntry("dave", "started the run that started this one");
+        assertThat(duties(run).people().get("dave")).hasToString("started the run that started this one");
     }
 
     @Test
@@ -125,7 +126,8 @@ class DutiesTest {
         jobs.commit("mallory");
         Duties duties = duties(jobs.checkout("main"));
         assertThat(duties.people()).containsOnlyKeys("mallory");
-        assertThat(duties.unknown()).containsExactly("mallory <mallory@corp.example> is no known user here");
+        assertThat(Message.texts(duties.unknown()))
+                .containsExactly("mallory <mallory@corp.example> is no known user here");
     }
 
     @Test
@@ -135,10 +137,11 @@ class DutiesTest {
         jobs.commit("mallory");
         Duties known = duties(jobs.checkout("main"));
         assertThat(known.people()).containsOnlyKeys("mallory");
-        assertThat(known.unknown()).isEmpty();
+        assertThat(Message.texts(known.unknown())).isEmpty();
         jobs.commit("trudy");
         Duties unknown = duties(jobs.checkout("main"));
-        assertThat(unknown.unknown()).containsExactly("trudy <trudy@corp.example> is no known user here");
+        assertThat(Message.texts(unknown.unknown()))
+                .containsExactly("trudy <trudy@corp.example> is no known user here");
         assertThat(unknown.people()).as("who logs in as trudy later").containsOnlyKeys("mallory", "trudy");
     }
 
@@ -146,7 +149,7 @@ class DutiesTest {
     void afterAWayBackNobodyKnowsWhatRuns() throws Exception {
         jobs.commit("eve");
         jobs.ended(jobs.checkout("main"), "rollback", "new");
-        assertThat(duties(jobs.checkout("main")).unknown())
+        assertThat(Message.texts(duties(jobs.checkout("main")).unknown()))
                 .containsExactly("which commit of https://git.example/cart.git runs now is not known");
         jobs.released(jobs.checkout("main"));
         jobs.commit("alice");
@@ -170,7 +173,7 @@ class DutiesTest {
     @Test
     void anImageFromElsewhereHasUnknownAuthors() throws Exception {
         labels.put(image, "0123456789abcdef");
-        assertThat(duties(jobs.checkout("main")).unknown())
+        assertThat(Message.texts(duties(jobs.checkout("main")).unknown()))
                 .containsExactly(
                         "the image was made from commit 0123456789ab, which was checked out neither in this run nor"
                                 + " in one that started it");
@@ -188,7 +191,7 @@ class DutiesTest {
         jobs.commit("eve");
         RunDouble run = jobs.checkout("main");
         jobs.released(run);
-        assertThat(duties(run).unknown()).isNotEmpty();
+        assertThat(Message.texts(duties(run).unknown())).isNotEmpty();
         assertThat(duties(run).people()).containsOnlyKeys(mail("eve"));
     }
 
@@ -201,10 +204,10 @@ class DutiesTest {
         RunDouble next = jobs.checkout("main");
         next.changes.add(new ChangesDouble(new ChangesDouble.Change(id, "noreply")));
         assertThat(jobs.before(next, CART)).isEqualTo(new Production(List.of(), Set.of("main#1"), Set.of("cart:1")));
-        assertThat(duties(next).unknown()).isEmpty();
+        assertThat(Message.texts(duties(next).unknown())).isEmpty();
         assertThat(duties(next).people()).containsOnlyKeys(mail("eve"), "noreply");
         next.before = run.before;
-        assertThat(duties(next).unknown())
+        assertThat(Message.texts(duties(next).unknown()))
                 .as("a run in between was deleted")
                 .containsExactly("which commit of https://git.example/cart.git runs now is not known");
     }

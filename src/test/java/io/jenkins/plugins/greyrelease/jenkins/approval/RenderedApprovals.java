@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.approval;
 import io.jenkins.plugins.greyrelease.approval.Approval;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.ZoneOffset;
 import java.util.List;
 
@@ -13,7 +14,7 @@ public final class RenderedApprovals {
     /** The page and the summary of a run with this approval, as a voter sees them. */
     public static String of(Approval approval, List<String> briefing) {
         ApprovalsMarkup markup = new ApprovalsMarkup(new PageReader(Language.ENGLISH, ZoneOffset.UTC));
-        return markup.page(List.of(approval), each -> true, each -> briefing, "crumb", "c1")
+        return markup.page(List.of(approval), each -> true, each -> Message.plain(briefing), "crumb", "c1")
                 + markup.summary(List.of(approval), "grey-approvals/");
     }
 }

@@ -42,7 +42,7 @@ class EventTextsTest {
             })
     void eventsOfReleasesAreShownInChinese(String fault) {
         Set<String> missing = new TreeSet<>();
-        Language chinese = ChineseReader.collecting(missing).language();
+        Language chinese = ChineseReader.byCodeOnly(missing).language();
         for (Mark mark : marks(fault)) {
             if (!KINDS_OF_REHEARSALS.contains(mark.kind())
                     && !NOTES_OF_REHEARSALS.matcher(mark.text()).matches()) {

@@ -35,7 +35,16 @@ class PageTextsTest {
     @Test
     void versionsInServiceAreShownInChinese() {
         VersionsInService.Place place = new VersionsInService.Place(
-                "cart", "shop", "gd9-a", "cart:2.0", "x7f2a", "shop/cart#7", "2026-01-05T08:00:00Z", "", List.of());
+                "cart",
+                "shop",
+                "gd9-a",
+                "cart:2.0",
+                "x7f2a",
+                "shop/cart#7",
+                "2026-01-05T08:00:00Z",
+                "",
+                List.of(),
+                null);
 
         assertThat(VersionsMarkup.of(new VersionsInService(List.of(place)), "shop/cart", operator.reader()))
                 .contains("在用版本");

@@ -14,7 +14,7 @@ class VersionsMarkupTest {
     }
 
     private static Place place(String image, String run, String remark) {
-        return new Place("cart", "shop", "gd9-a", image, "x7f2a", run, "2026-01-05T08:10:00Z", remark, List.of());
+        return new Place("cart", "shop", "gd9-a", image, "x7f2a", run, "2026-01-05T08:10:00Z", remark, List.of(), null);
     }
 
     @Test

@@ -46,12 +46,24 @@ final class Views {
                     case OLD -> "runs the old version again";
                 };
         return new ClusterPicture(
-                name, batch, 3, 10, 10 - fresh, 10 - fresh, fresh, Math.max(0, fresh - 1), part, words, paused, null);
+                name,
+                batch,
+                3,
+                10,
+                10 - fresh,
+                10 - fresh,
+                fresh,
+                Math.max(0, fresh - 1),
+                part,
+                words,
+                paused,
+                null,
+                null);
     }
 
     static ReleaseStatus picture(Course course, String state, ClusterPicture... clusters) {
         return new ReleaseStatus(
-                "x7f2a", "cart", "shop", "harbor.test.example/shop/cart:2.0", course, state, List.of(clusters));
+                "x7f2a", "cart", "shop", "harbor.test.example/shop/cart:2.0", course, state, List.of(clusters), null);
     }
 
     /** The first of three clusters is done, the second one in its second batch. */

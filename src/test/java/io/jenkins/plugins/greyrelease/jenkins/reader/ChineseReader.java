@@ -10,10 +10,20 @@ public final class ChineseReader {
 
     /** @param missing gets the texts that have no translation */
     public static PageReader collecting(Collection<String> missing) {
+        return reader(Language.catalog("sentences"), missing);
+    }
+
+    /** The same reader without the table of stored sentences. */
+    public static PageReader byCodeOnly(Collection<String> missing) {
+        return reader(Map.of(), missing);
+    }
+
+    private static PageReader reader(Map<String, String> sentences, Collection<String> missing) {
         Map<String, String> catalog = Language.catalog("zh_CN");
         return new PageReader(
                 new Language(
                         catalog,
+                        sentences,
                         text -> { // the second pass over a page also meets what was translated by code
                             if (!catalog.containsValue(text)
                                     && text.codePoints().noneMatch(Character::isIdeographic)) {

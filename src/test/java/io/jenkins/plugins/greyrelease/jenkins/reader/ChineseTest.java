@@ -2,26 +2,49 @@ package io.jenkins.plugins.greyrelease.jenkins.reader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jenkins.plugins.greyrelease.approval.VoteSubject;
+import io.jenkins.plugins.greyrelease.jenkins.approval.ApprovalsMarkup;
 import io.jenkins.plugins.greyrelease.jenkins.config.StepTexts;
+import io.jenkins.plugins.greyrelease.jenkins.page.RenderedReleases;
+import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
+import io.jenkins.plugins.greyrelease.picture.Mark;
+import io.jenkins.plugins.greyrelease.picture.ReleaseTimeline;
+import io.jenkins.plugins.greyrelease.release.Release;
+import io.jenkins.plugins.greyrelease.release.Release.Command;
+import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
+import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
+import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.Parameter;
+import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
+import io.jenkins.plugins.greyrelease.step.approval.ApprovalSummary;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What people read in Jenkins has a translation. {@code PageTextsTest} looks at whole pages. */
 class ChineseTest {
@@ -32,15 +55,12 @@ class ChineseTest {
 
     /** A call with a code and a text, which may be a concatenation of literals. */
     private static final Pattern MESSAGE = Pattern.compile(
-            "\\b(?:Message\\.of|Message\\.english|say)\\(\\s*\"([\\w.-]+)\",\\s*\"((?:[^\"\\\\]++|\\\\.|\"\\s*\\+\\s*\")*+)\"");
-
-    /** The groups of codes that are stored or passed on without their code. */
-    private static final Pattern AS_STRING = Pattern.compile("(release|status|briefing)\\.");
+            "\\b(?:Message\\.of|say)\\(\\s*\"([\\w.-]+)\",\\s*\"((?:[^\"\\\\]++|\\\\.|\"\\s*\\+\\s*\")*+)\"");
 
     private final Map<String, String> catalog = Language.catalog("zh_CN");
     private final Map<String, String> sentences = Language.catalog("sentences");
     private final Set<String> missing = new TreeSet<>();
-    private final Language chinese = new Language(catalog, missing::add);
+    private final Language chinese = new Language(catalog, sentences, missing::add);
 
     @Test
     void everyCodeHasATranslationAndEveryTranslationIsUsed() throws IOException {
@@ -70,16 +90,58 @@ class ChineseTest {
                 .forEach(used -> assertThat(texts.iterator().next()).as(code).contains(used.group())));
     }
 
-    @Test
-    void messagesThatReachPagesAsStringsAreInTheTableOfSentences() throws IOException {
-        List<String> absent = new ArrayList<>();
-        messagesInSource().forEach((code, texts) -> texts.stream()
-                .filter(text -> AS_STRING.matcher(code).lookingAt() && !code.equals(sentences.get(text)))
-                .forEach(text -> absent.add("'" + text.replace("'", "''") + "': " + code)));
+    @ParameterizedTest
+    @ValueSource(strings = {"released", "rejected", "broken", "down", "PAUSE", "PROMOTE_NOW", "ROLL_BACK_NOW"})
+    void pagesOfCurrentRunsDoNotNeedTheStoredSentences(String course) throws IOException {
+        Rig rig = new Rig(1, "gd9-a", "gd9-b").app("cart", 4).settled();
+        CompletableFuture<Verdict> verdict = new CompletableFuture<>();
+        rig.judge = batch -> verdict;
+        if (course.equals("broken")) {
+            rig.breakImage("gd9-b", "cart:v2");
+        }
+        Release release = rig.start(rig.specs("cart", Rig.pods(1), Rig.rest())
+                .progressDeadline(Duration.ofMinutes(2))
+                .build());
+        Map<ReleaseStatus, List<Message>> seen = new LinkedHashMap<>();
+        VoteSubject ballot = new VoteSubject("r1", "cart", "a1b2", "cart:v2", "1/2", "gd9-a");
+        Consumer<BooleanSupplier> until = done -> rig.until(() -> {
+            seen.put(release.picture(), ApprovalSummary.of(Optional.of(release), ballot, Optional.empty(), List.of()));
+            return done.getAsBoolean();
+        });
+        until.accept(() -> !rig.checks.isEmpty());
+        if (course.equals("down")) {
+            rig.ports.get("gd9-a").down();
+            until.accept(() -> rig.said("UNREACHABLE"));
+            rig.ports.get("gd9-a").up();
+        } else if (Character.isUpperCase(course.charAt(0))) {
+            rig.clusters.keySet().forEach(cluster -> rig.invariants.permit(cluster, "cart", Integer.MAX_VALUE));
+            until.accept(release.command(Command.valueOf(course), "alice")::isDone);
+            release.command(Command.RESUME, "alice");
+        }
+        verdict.complete(course.equals("rejected") ? new Verdict.Rejected("500") : new Verdict.Passed());
+        until.accept(release.result()::isDone);
 
-        assertThat(String.join("\n", absent))
-                .as("append these lines to sentences.yaml")
-                .isEmpty();
+        List<Mark> marks = release.soFar().stream()
+                .flatMap(event -> Mark.of(event, Duration.ZERO).stream())
+                .toList();
+        StepOutcome end =
+                new StepOutcome(StepOutcome.Status.FAILURE, rig.end(release).message(), Map.of(), false);
+        PageReader byCode = ChineseReader.byCodeOnly(missing);
+        PageReader withTable = ChineseReader.collecting(new ArrayList<>());
+        for (ReleaseStatus status : seen.keySet()) {
+            // as a run stores them
+            ReleaseTimeline timeline = ManifestJson.MAPPER.readValue(
+                    ManifestJson.MAPPER.writeValueAsString(new ReleaseTimeline(Instant.EPOCH, Map.of(), marks, status)),
+                    ReleaseTimeline.class);
+            List<Message> briefing = Message.load(Message.store(seen.get(status)), List.of());
+            Optional<StepOutcome> outcome =
+                    Optional.of(end).filter(any -> status.course() == ReleaseStatus.Course.ENDED);
+            Function<PageReader, String> pages = reader ->
+                    RenderedReleases.of(timeline, outcome, reader) + new ApprovalsMarkup(reader).summary(briefing);
+            assertThat(pages.apply(byCode)).isEqualTo(pages.apply(withTable));
+            assertThat(byCode.language().of(timeline.picture().message())).containsPattern("\\p{IsHan}");
+        }
+        assertThat(seen).hasSizeGreaterThan(3);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jenkins.plugins.greyrelease.jenkins.release.VersionsInService.Place;
 import io.jenkins.plugins.greyrelease.jenkins.release.VersionsInService.Revision;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +63,16 @@ class JobLedgerTest {
         assertThat(JobLedger.has(job.toFile())).isTrue();
         assertThat(in("gd9-a"))
                 .isEqualTo(new Place(
-                        "cart", "shop", "gd9-a", "cart:v2", "r2", "cart#2", "2026-01-02T08:00:00Z", "", List.of()));
+                        "cart",
+                        "shop",
+                        "gd9-a",
+                        "cart:v2",
+                        "r2",
+                        "cart#2",
+                        "2026-01-02T08:00:00Z",
+                        "",
+                        List.of(),
+                        Message.NONE));
         assertThat(in("gd9-b").image()).isEqualTo("cart:v1");
     }
 

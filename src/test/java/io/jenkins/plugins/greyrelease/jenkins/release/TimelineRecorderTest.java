@@ -19,6 +19,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseStatus;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterPicture;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Course;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Part;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +64,7 @@ class TimelineRecorderTest {
         private int looks;
 
         @Override
-        public List<String> changes() {
+        public List<Message> changes() {
             return List.of();
         }
 
@@ -116,7 +117,8 @@ class TimelineRecorderTest {
                 Course.FORWARD,
                 "batch 1 of 2 in gd9-a",
                 List.of(new ClusterPicture(
-                        "gd9-a", 1, 2, 4, old, old, fresh, fresh, Part.UNDER_WAY, "under way", false, 0.05)));
+                        "gd9-a", 1, 2, 4, old, old, fresh, fresh, Part.UNDER_WAY, "under way", false, 0.05, null)),
+                null);
     }
 
     private TimelineRecorder history() {
@@ -206,7 +208,8 @@ class TimelineRecorderTest {
                 "cart:v2",
                 Course.PREFLIGHT,
                 "preflight",
-                pods(4, 0).clusters());
+                pods(4, 0).clusters(),
+                null);
         TimelineRecorder history = history();
         history.follow(release);
         time.advance(Duration.ofSeconds(1));
@@ -220,7 +223,7 @@ class TimelineRecorderTest {
         first.follow(release);
         time.advance(Duration.ofSeconds(10));
         ReleaseStatus preflight =
-                new ReleaseStatus("", "cart", "shop", "cart:v2", Course.PREFLIGHT, "preflight", List.of());
+                new ReleaseStatus("", "cart", "shop", "cart:v2", Course.PREFLIGHT, "preflight", List.of(), null);
         release.picture = preflight;
         TimelineRecorder second = history();
         second.follow(release);

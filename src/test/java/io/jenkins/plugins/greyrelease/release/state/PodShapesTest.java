@@ -24,6 +24,7 @@ import io.jenkins.plugins.greyrelease.release.Releases;
 import io.jenkins.plugins.greyrelease.release.Rig;
 import io.jenkins.plugins.greyrelease.release.Specs;
 import io.jenkins.plugins.greyrelease.release.template.NewImage;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.simulator.controllers.node.ImageBehaviour;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import java.time.Duration;
@@ -131,7 +132,7 @@ class PodShapesTest {
                 .as(rig::tail)
                 .isTrue();
         assertThat(rig.said("init container seed stays on cart:v0")).isTrue();
-        assertThat(release.changes())
+        assertThat(Message.texts(release.changes()))
                 .containsExactly(
                         "init container seed stays on cart:v0",
                         "spec.containers.server.image: cart:v1 → cart:v2",
@@ -161,7 +162,7 @@ class PodShapesTest {
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         String odd = "another repository than the one that runs: container server has cart and gets search";
         assertThat(rig.said(odd)).as(rig::tail).isTrue();
-        assertThat(release.changes()).startsWith(odd);
+        assertThat(Message.texts(release.changes())).startsWith(odd);
     }
 
     @Test
@@ -169,7 +170,7 @@ class PodShapesTest {
         Rig rig = new Rig(51, A).app("cart", 2).settled();
         Release release = rig.start(Specs.of("cart").image("cart").clusters(A).build());
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
-        assertThat(release.changes())
+        assertThat(Message.texts(release.changes()))
                 .startsWith("no tag: container server gets cart, which is whatever 'latest' is when a pod starts");
     }
 

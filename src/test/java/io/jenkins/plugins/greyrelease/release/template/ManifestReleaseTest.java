@@ -16,6 +16,7 @@ import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import io.jenkins.plugins.greyrelease.release.Rig;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -124,7 +125,7 @@ class ManifestReleaseTest {
                 .build());
         assertThat(rig.end(release).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         assertThat(rig.checks).extracting(BatchReport::image).containsOnly("cart:v2");
-        assertThat(release.changes())
+        assertThat(Message.texts(release.changes()))
                 .containsExactly(
                         "spec.containers.cart.image: cart:v1 → cart:v2", "spec.containers.mesh.image: mesh:7 → mesh:8");
     }

@@ -8,6 +8,7 @@ import io.jenkins.plugins.greyrelease.approval.ApprovalJson;
 import io.jenkins.plugins.greyrelease.approval.RecordedVote;
 import io.jenkins.plugins.greyrelease.approval.Vote;
 import io.jenkins.plugins.greyrelease.approval.VoteSubject;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.step.Desk;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
@@ -213,7 +214,7 @@ class ApprovalRunTest {
         Desk other = new Desk(time);
         ApprovalRun stopped = other.run(TWO);
         CompletableFuture<StepOutcome> abort = stopped.start();
-        stopped.withdraw("the run was stopped by eve");
+        stopped.withdraw(Message.plain("the run was stopped by eve"));
         stopped.vote(other.says("alice", true));
         stopped.vote(other.says("bob", true));
         assertThat(outcome(abort).status()).isEqualTo(Status.ABORTED);

@@ -7,6 +7,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.ClusterPicture;
 import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Part;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.step.Desk;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,22 +19,24 @@ class ApprovalSummaryTest {
 
     @Test
     void aVoterIsShownWhatIsNewInThePods() {
-        assertThat(ApprovalSummary.changes(List.of())).isEmpty();
-        assertThat(ApprovalSummary.changes(List.of("spec.containers.cart.image: 1 → 2")))
+        assertThat(Message.texts(ApprovalSummary.changes(List.of()))).isEmpty();
+        assertThat(Message.texts(ApprovalSummary.changes(Message.plain(List.of("spec.containers.cart.image: 1 → 2")))))
                 .containsExactly("new in the pods:", "  spec.containers.cart.image: 1 → 2");
-        assertThat(ApprovalSummary.changes(List.of("1", "2", "3", "4", "5", "6", "7", "8", "9", "10")))
+        assertThat(Message.texts(ApprovalSummary.changes(
+                        Message.plain(List.of("1", "2", "3", "4", "5", "6", "7", "8", "9", "10")))))
                 .hasSize(10)
                 .endsWith("  and 2 more");
     }
 
     @Test
     void aVoterIsShownTheNewestCommits() {
-        assertThat(ApprovalSummary.commits(List.of())).isEmpty();
+        assertThat(Message.texts(ApprovalSummary.commits(List.of()))).isEmpty();
         ApprovalSummary.Commit commit = new ApprovalSummary.Commit("a1b2c3", "alice", "Fix the basket");
-        assertThat(ApprovalSummary.commits(List.of(commit)))
+        assertThat(Message.texts(ApprovalSummary.commits(List.of(commit))))
                 .containsExactly(
                         "1 commit since the last run that succeeded, by alice:", "  a1b2c3 alice: Fix the basket");
-        assertThat(ApprovalSummary.commits(List.of(commit, commit, commit, commit, commit, commit, commit)))
+        assertThat(Message.texts(
+                        ApprovalSummary.commits(List.of(commit, commit, commit, commit, commit, commit, commit))))
                 .hasSize(7)
                 .endsWith("  and 2 more");
     }
@@ -48,15 +51,15 @@ class ApprovalSummaryTest {
                 event(at.plusSeconds(100), Kind.BATCH_STARTED, 2, "2 of 4 pods"),
                 event(at.plusSeconds(110), Kind.WARNING, 2, "a quota is nearly full"),
                 event(at.plusSeconds(125), Kind.BATCH_REACHED, 2, "2 pods serve"));
-        assertThat(ApprovalSummary.course(soFar, Desk.BATCH))
+        assertThat(Message.texts(ApprovalSummary.course(soFar, Desk.BATCH)))
                 .containsExactly(
                         "batch 2 in gd9-a: 2 pods serve (after 25s)",
                         "the last check: batch 1 in gd9-a passed (after 1m)",
                         "warned of, in gd9-a: a quota is nearly full");
-        assertThat(ApprovalSummary.course(List.of(), Desk.BATCH)).isEmpty();
-        assertThat(ApprovalSummary.course(
+        assertThat(Message.texts(ApprovalSummary.course(List.of(), Desk.BATCH))).isEmpty();
+        assertThat(Message.texts(ApprovalSummary.course(
                         List.of(soFar.get(2), event(at, Kind.UNCHECKED, 2, "batch 2 was not checked: dave said yes")),
-                        Desk.BATCH))
+                        Desk.BATCH)))
                 .containsExactly("gd9-a: batch 2 was not checked: dave said yes");
     }
 
@@ -65,16 +68,17 @@ class ApprovalSummaryTest {
         List<ClusterPicture> fleet = new ArrayList<>();
         for (int i = 0; i < 2000; i++) {
             Part part = i < 30 ? Part.NEW : i == 30 ? Part.UNDER_WAY : Part.NOT_BEGUN;
-            fleet.add(new ClusterPicture("c" + i, 1, 2, 4, 3, 3, 1, 1, part, "in words", false, null));
+            fleet.add(new ClusterPicture("c" + i, 1, 2, 4, 3, 3, 1, 1, part, "in words", false, null, null));
         }
         VoteSubject ballot = new VoteSubject("r", "cart", "p", "cart:2", "1/2", "c77");
-        assertThat(ApprovalSummary.standings(fleet, ballot))
+        assertThat(Message.texts(ApprovalSummary.standings(fleet, ballot)))
                 .hasSize(11)
                 .startsWith(
                         "c77: batch 1/2, 1 of 4 pods are new and ready; in words",
                         "c30: batch 1/2, 1 of 4 pods are new and ready; in words")
                 .endsWith("and 1990 more clusters: 1968 not begun, 22 on the new version");
-        assertThat(ApprovalSummary.standings(fleet.subList(0, 10), ballot)).hasSize(10);
+        assertThat(Message.texts(ApprovalSummary.standings(fleet.subList(0, 10), ballot)))
+                .hasSize(10);
     }
 
     private static ReleaseEvent event(Instant at, Kind kind, int batch, String text) {

@@ -91,8 +91,12 @@ final class AdoptionDecision {
         return Deployments.observed(stable) && whole
                 ? Optional.empty()
                 : Optional.of(new Wait(
-                        "deployment/" + view.terms().app() + " to count the adopted pods: " + updated + " of "
-                                + view.stableSpec(),
+                        Message.of(
+                                "status.to-count",
+                                "deployment/{0} to count the adopted pods: {1} of {2}",
+                                view.terms().app(),
+                                updated,
+                                view.stableSpec()),
                         Duration.ZERO));
     }
 
@@ -129,7 +133,7 @@ final class AdoptionDecision {
                 ? edit.label(ReleaseLabels.STEP, FinishStep.DONE.label())
                         .writeLive("un-pause " + view.terms().app() + ": it has the canary's ReplicaSet")
                 : edit.clean()
-                        .writeLive(Message.english(
+                        .writeLive(Message.of(
                                 "status.adopted",
                                 "un-pause {0} and take the labels of release {1} off: ended on the {2} version",
                                 view.terms().app(),

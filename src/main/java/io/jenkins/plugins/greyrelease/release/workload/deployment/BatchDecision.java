@@ -35,14 +35,14 @@ final class BatchDecision {
             return step.get();
         }
         int serving = view.fresh().available();
-        String what = serving == 1
-                ? Message.english(
+        Message what = serving == 1
+                ? Message.of(
                         "status.pod-serves",
                         "batch {0}: {1} pod of canary {2} serves",
                         goal.batch(),
                         serving,
                         view.terms().canaryName())
-                : Message.english(
+                : Message.of(
                         "status.pods-serve",
                         "batch {0}: {1} pods of canary {2} serve",
                         goal.batch(),
@@ -203,9 +203,7 @@ final class BatchDecision {
         }
         int serving = view.fresh().available();
         if (serving < view.canarySpec() && view.untilGathered().compareTo(Duration.ZERO) > 0) {
-            return Optional.of(new Wait(
-                    "canary " + view.terms().canaryName() + " to serve: " + serving + " of " + target,
-                    view.untilGathered()));
+            return Optional.of(new Wait(toServe(view, serving, target), view.untilGathered()));
         }
         DeploymentEdit edit = DeploymentEdit.of(view.stable()).replicas(current - down);
         boolean last = batch > 0 && current - down == rest && serving >= target && view.canarySpec() >= target;
@@ -222,15 +220,24 @@ final class BatchDecision {
         if (grown && shrunk) {
             return Optional.empty();
         }
-        String what = grown
-                ? "stable " + view.terms().app() + " to shrink to " + rest + " ("
-                        + view.old().active() + " pods there)" + DrainReservation.words(view)
-                : "canary " + view.terms().canaryName() + " to serve: " + serving + " of " + target;
+        Message what = grown
+                ? Message.plain("stable " + view.terms().app() + " to shrink to " + rest + " ("
+                        + view.old().active() + " pods there)" + DrainReservation.words(view))
+                : toServe(view, serving, target);
         return CanaryHealth.late(
                         view,
                         grown
                                 ? "stable"
-                                : Message.english("status.pods-late", "{0} of {1} pods serve, which", serving, target))
+                                : Message.of("status.pods-late", "{0} of {1} pods serve, which", serving, target))
                 .or(() -> Optional.of(new Wait(what, view.untilDeadline())));
+    }
+
+    private static Message toServe(DeploymentView view, int serving, int target) {
+        return Message.of(
+                "status.to-serve",
+                "canary {0} to serve: {1} of {2}",
+                view.terms().canaryName(),
+                serving,
+                target);
     }
 }

@@ -73,7 +73,7 @@ final class CanaryHealth {
     }
 
     /** Failure because there was no progress until the deadline; empty before that. */
-    static Optional<RolloutAction> late(DeploymentView view, String what) {
+    static Optional<RolloutAction> late(DeploymentView view, Object what) {
         if (view.untilDeadline().compareTo(java.time.Duration.ZERO) > 0) {
             return Optional.empty();
         }
@@ -82,7 +82,7 @@ final class CanaryHealth {
                 .orElse("no reason is given by pods or ReplicaSets");
         return failed(
                 view,
-                Message.english(
+                Message.of(
                         "status.no-progress",
                         "{0} made no progress for {1}: {2}",
                         what,
@@ -90,8 +90,8 @@ final class CanaryHealth {
                         reason));
     }
 
-    private static Optional<RolloutAction> failed(DeploymentView view, String why) {
-        return Optional.of(new RolloutAction.Failed(Message.english(
+    private static Optional<RolloutAction> failed(DeploymentView view, Object why) {
+        return Optional.of(new RolloutAction.Failed(Message.of(
                 "status.canary-failed", "canary {0}: {1}", view.terms().canaryName(), why)));
     }
 

@@ -26,7 +26,7 @@ final class CleanupDecision {
     static RolloutAction next(DeploymentView view) {
         return before(view).orElseGet(() -> DeploymentEdit.of(view.stable())
                 .clean()
-                .write(Message.english(
+                .write(Message.of(
                         "status.cleaned",
                         "take the labels of release {0} off {1}: ended on the {2} version",
                         view.terms().release(),

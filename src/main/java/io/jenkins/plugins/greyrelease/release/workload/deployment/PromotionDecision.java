@@ -97,7 +97,7 @@ final class PromotionDecision {
                 .label(ReleaseLabels.STEP, FinishStep.HANDOVER.label())
                 .paused(true)
                 .says(ReleaseEvent.Kind.HANDOVER)
-                .writeLive(Message.english(
+                .writeLive(Message.of(
                         "status.hand-over",
                         "pause {0} for the hand-over",
                         view.terms().app()));

@@ -15,6 +15,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleasePhase;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -140,8 +141,7 @@ final class RollbackDecision {
         Duration untilWay = MAKES_WAY.minus(view.idle());
         boolean sooner = view.fresh().idle(current) > 0 && !untilWay.isNegative() && !untilWay.isZero();
         return new Wait(
-                "stable " + view.terms().app() + " to serve: " + view.old().available() + " of " + view.desired()
-                        + DrainReservation.words(view),
+                toServe(view, DrainReservation.words(view)),
                 sooner && untilWay.compareTo(view.untilDeadline()) < 0 ? untilWay : view.untilDeadline());
     }
 
@@ -202,8 +202,16 @@ final class RollbackDecision {
             // more to make them serve.
             return Optional.empty();
         }
-        return Optional.of(new Wait(
-                "stable " + view.terms().app() + " to serve: " + view.old().available() + " of " + view.desired(),
-                view.untilDeadline()));
+        return Optional.of(new Wait(toServe(view, ""), view.untilDeadline()));
+    }
+
+    private static Message toServe(DeploymentView view, String remark) {
+        return Message.of(
+                "status.stable-to-serve",
+                "stable {0} to serve: {1} of {2}{3}",
+                view.terms().app(),
+                view.old().available(),
+                view.desired(),
+                remark);
     }
 }
