@@ -44,7 +44,7 @@ public record PipelineOutcome(
         /** One line for people: place and message. */
         public String message() {
             String text = Causes.words(cause);
-            boolean told = at.isEmpty() || text.startsWith(at.get().toString());
+            boolean told = at.isEmpty() || cause instanceof UsageError;
             return told ? text : at.get() + ": " + text;
         }
     }

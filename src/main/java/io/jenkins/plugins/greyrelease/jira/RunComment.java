@@ -13,7 +13,9 @@ import java.util.List;
  * @param lines what was told, the oldest first
  */
 record RunComment(String run, String url, List<String> lines) {
+    /** Finds the comment in a ticket again, also one that an earlier version wrote: never reword it. */
     private static final String MARK = "Grey Release keeps this comment for run ";
+
     private static final int LONGEST = 20_000;
 
     RunComment {

@@ -211,7 +211,8 @@ public final class GateWait {
 
     private CompletableFuture<Optional<GateReport>> lookAtProject() {
         String project = analysis.project();
-        String unknown = "no " + (analysis.words().equals(project) ? "project " : "") + analysis.words()
+        String unknown = "no "
+                + (analysis.branch().isEmpty() && analysis.pullRequest().isEmpty() ? "project " : "") + analysis.words()
                 + " that its account may see; check the names, and that it was analysed at least once";
         return known(sonar.tasks(project), unknown)
                 .thenCompose(tasks -> main.isEmpty() && tasks.needsMain(analysis)

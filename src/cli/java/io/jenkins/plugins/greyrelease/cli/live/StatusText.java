@@ -246,7 +246,7 @@ public final class StatusText {
                 "old " + pods(cluster.old()),
                 cluster.waiting()
                         .filter(waits -> waits.reason() != Waiting.Reason.CHECK_TO_COME)
-                        .filter(waits -> !told.text().endsWith(waits.text()))
+                        .filter(waits -> !told.detail().equals(waits.text()))
                         .map(this::timed)
                         .orElse(""));
     }

@@ -43,25 +43,24 @@ final class NotAloneInvariant implements Invariant {
                 + change.kind().named(change.object().getMetadata().getName()) + " ";
         after.forEach((field, is) -> {
             if (!Objects.equals(before.get(field), is)) {
-                judge(app, change, object + field, is, violations);
+                judge(app, change, object, field, is, violations);
             }
         });
     }
 
-    private void judge(AppView app, StoredChange<?> change, String field, Object is, Report violations) {
+    private void judge(AppView app, StoredChange<?> change, String object, String field, Object is, Report violations) {
         boolean released = app.stable()
                 .map(each -> AppView.label(each, ReleaseLabels.RELEASE) != null)
                 .orElse(false);
         if (!app.byUs()) {
             if (released) {
-                theirs.put(field, String.valueOf(is));
+                theirs.put(object + field, String.valueOf(is));
             }
             return;
         }
-        Object lastTheirs = theirs.remove(field);
+        Object lastTheirs = theirs.remove(object + field);
         if (lastTheirs != null && !lastTheirs.equals(String.valueOf(is))) {
-            violations.add(CapacityInvariant.said(change) + " overwrites what somebody else had written: "
-                    + field.substring(field.indexOf(' ') + 1));
+            violations.add(CapacityInvariant.said(change) + " overwrites what somebody else had written: " + field);
         }
     }
 

@@ -186,7 +186,8 @@ public record ReleaseOverview(
                     .flatMap(cluster -> cluster.waiting().stream())
                     .filter(waits -> waits.reason() == Reason.PAUSED)
                     .findFirst()
-                    .map(pause -> new Waiting(Reason.DRIVER, pause.since(), "nobody drives it: " + pause.text()))
+                    .map(pause -> new Waiting(
+                            Reason.DRIVER, pause.since(), "nobody drives it: " + pause.text(), pause.text()))
                     .orElseGet(() -> new Waiting(Reason.DRIVER, Optional.empty(), "nobody drives it"));
         }
         if (state == Driver.State.DEAD) {
@@ -202,7 +203,8 @@ public record ReleaseOverview(
                                         waits.since(),
                                         waits.reason() == Reason.PAUSED
                                                 ? waits.text()
-                                                : cluster.cluster() + ": " + waits.text()))
+                                                : cluster.cluster() + ": " + waits.text(),
+                                        waits.text()))
                                 .orElseThrow()))
                 .min(Comparator.comparing(Waiting::reason)
                         .thenComparing(waits -> waits.since().orElse(Instant.MAX)))

@@ -10,8 +10,13 @@ import java.util.Optional;
  * @param reason the sort
  * @param since when it began to; empty: the clusters do not say
  * @param text in words
+ * @param detail the part of the text that is about one cluster, as that cluster has it
  */
-public record Waiting(Reason reason, Optional<Instant> since, String text) {
+public record Waiting(Reason reason, Optional<Instant> since, String text, String detail) {
+
+    public Waiting(Reason reason, Optional<Instant> since, String text) {
+        this(reason, since, text, text);
+    }
 
     /** What comes first concerns a person most. */
     public enum Reason {

@@ -60,6 +60,12 @@ public final class PlanBinding {
         return planHash.substring(0, 16);
     }
 
+    /** The first field of a policy, which names the change. Plan files store a policy only as this text. */
+    public static String firstField(String policy) {
+        return policy.replaceFirst(";.*", "");
+    }
+
+    /** Plan hashes cover this text: never reword it. */
     private static String policy(ReleaseSpec spec, String change) {
         return Stream.concat(
                         Stream.of("change=" + change),

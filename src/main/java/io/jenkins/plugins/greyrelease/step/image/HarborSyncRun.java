@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.harbor.ImageSync;
 import io.jenkins.plugins.greyrelease.harbor.RegistryEndpoint;
 import io.jenkins.plugins.greyrelease.harbor.SyncRequest;
 import io.jenkins.plugins.greyrelease.harbor.SyncedImage;
+import io.jenkins.plugins.greyrelease.http.HttpFailure;
 import io.jenkins.plugins.greyrelease.image.Descriptor;
 import io.jenkins.plugins.greyrelease.image.Digest;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
@@ -191,9 +192,11 @@ final class HarborSyncRun implements RunningTask {
             String to = outcome.link().to();
             if (outcome instanceof CopyOutcome.Failed<SyncedImage> failure) {
                 failed.add(to);
-                String whose = "registry " + to + ": ";
-                // the message may name the registry already
-                problems.add((failure.why().startsWith(whose) ? "" : whose) + failure.why());
+                String registry = "registry " + to;
+                boolean named = HttpFailure.in(failure.failure())
+                        .filter(http -> http.system().equals(registry))
+                        .isPresent();
+                problems.add((named ? "" : registry + ": ") + failure.why());
             } else if (outcome instanceof CopyOutcome.NotTried<SyncedImage> notTried) {
                 failed.add(to);
                 problems.add("registry " + to + ": was not tried, since it gets the image from registry "

@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.plan.PlanJson;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.RunningVersion;
 import io.jenkins.plugins.greyrelease.release.fleet.ReleaseForecast;
+import io.jenkins.plugins.greyrelease.release.state.PlanBinding;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import java.util.ArrayList;
@@ -156,6 +157,7 @@ public record SavedRelease(String step, Map<String, Object> arguments, Plan plan
     }
 
     private static String words(Plan plan) {
-        return plan.hash().substring(0, 16) + " (" + plan.request().policy().replaceFirst(";.*", "") + ")";
+        return plan.hash().substring(0, 16) + " ("
+                + PlanBinding.firstField(plan.request().policy()) + ")";
     }
 }

@@ -77,7 +77,8 @@ class ReleaseOverviewTest {
 
         ReleaseOverview release = seen();
         assertThat(release.waiting())
-                .isEqualTo(new Waiting(Reason.CHECK, Optional.of(begins), "gd9-a: check of batch 1 of 2"));
+                .isEqualTo(new Waiting(
+                        Reason.CHECK, Optional.of(begins), "gd9-a: check of batch 1 of 2", "check of batch 1 of 2"));
         assertThat(release.from()).containsExactly("cart:v1");
         assertThat(release.to()).containsExactly("cart:v2");
         assertThat(release.origin().orElseThrow().by()).isEqualTo("run shop/cart#7");
