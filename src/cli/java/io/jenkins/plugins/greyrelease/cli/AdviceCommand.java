@@ -1,8 +1,6 @@
 package io.jenkins.plugins.greyrelease.cli;
 
-import io.jenkins.plugins.greyrelease.cli.live.CommandTask;
 import io.jenkins.plugins.greyrelease.cli.option.CheckOptions;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TaskOptions;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.StepTask;
@@ -10,19 +8,13 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** A command that gives advice, and with {@code --apply} releases the advised change. */
-abstract class AdviceCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
+abstract class AdviceCommand extends FleetCommand {
 
     @Mixin
     private CheckOptions check;
@@ -46,8 +38,6 @@ abstract class AdviceCommand implements Callable<Integer> {
 
     /** @param release the arguments of {@code canaryBatch}; present with {@code --apply} */
     int run(StepTask advice, Optional<Map<String, Object>> release) throws IOException {
-        return release.isPresent()
-                ? new TerminalRelease(spec, clusters, check, begin).run(release.get())
-                : CommandTask.code(CommandTask.run(spec, clusters, advice));
+        return release.isPresent() ? new TerminalRelease(spec, clusters, check, begin).run(release.get()) : run(advice);
     }
 }

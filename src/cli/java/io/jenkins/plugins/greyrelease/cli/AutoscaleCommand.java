@@ -7,7 +7,6 @@ import io.jenkins.plugins.greyrelease.autoscaler.ScalingPreview;
 import io.jenkins.plugins.greyrelease.cli.option.Connections;
 import io.jenkins.plugins.greyrelease.cli.option.CtrlC;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.metric.MetricServer;
@@ -15,20 +14,15 @@ import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grey autoscale}: scales apps where an HPA does not fit, until it is stopped. */
 @Command(
@@ -44,15 +38,9 @@ import picocli.CommandLine.Spec;
             "Several of them may run: one holds an app's lease in a cluster and scales, the others wait. It waits"
                     + " while a release of the app is under way, and where an HPA or KEDA scales it."
         })
-final class AutoscaleCommand implements Callable<Integer> {
+final class AutoscaleCommand extends FleetCommand {
     private static final int THREADS = 4;
     private static final int STOPPING_SECONDS = 10;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
 
     @Parameters(paramLabel = "FILE", description = "What is scaled, and by what; see docs/autoscaling.md.")
     private Path file;
@@ -64,9 +52,8 @@ final class AutoscaleCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         AutoscaleConfig config = AutoscaleConfig.read(file.toString(), TextFiles.read(file));
         FleetSpec checked = clusters.spec();
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
-        try (Connections connections = clusters.connect(checked, THREADS, failure -> err.println("grey: " + failure))) {
+        try (Connections connections =
+                clusters.connect(checked, THREADS, failure -> err().println("grey: " + failure))) {
             Scheduler scheduler = connections.scheduler();
             AutoscaleService service = new AutoscaleService(
                     config,
@@ -74,12 +61,12 @@ final class AutoscaleCommand implements Callable<Integer> {
                     scheduler,
                     new RandomIds(),
                     new PrometheusQueries(metricServers(connections), clusters.client(scheduler)),
-                    line -> out.println(
-                            DateTimeFormatter.ISO_INSTANT.format(scheduler.now().truncatedTo(ChronoUnit.SECONDS)) + " "
-                                    + line));
+                    line -> out().println(DateTimeFormatter.ISO_INSTANT.format(
+                                    scheduler.now().truncatedTo(ChronoUnit.SECONDS))
+                            + " " + line));
             if (dryRun) {
                 List<ScalingPreview> previews = service.preview().join();
-                previews.forEach(each -> out.println(each.line()));
+                previews.forEach(each -> out().println(each.line()));
                 return code(previews);
             }
             untilStopped(service);

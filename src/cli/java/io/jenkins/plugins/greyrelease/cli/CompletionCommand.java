@@ -1,11 +1,11 @@
 package io.jenkins.plugins.greyrelease.cli;
 
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
@@ -15,7 +15,6 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grey completion}: a script with which a shell completes commands and options. */
 @Command(
@@ -30,7 +29,7 @@ import picocli.CommandLine.Spec;
             "Names of clusters, registries and contexts are those of the files that $$GREY_FLEET and $$KUBECONFIG name"
                     + " when the script is made."
         })
-final class CompletionCommand implements Callable<Integer> {
+final class CompletionCommand extends BaseCommand {
     /** The shells; zsh reads the script of bash. */
     enum Shell {
         BASH,
@@ -64,9 +63,6 @@ final class CompletionCommand implements Callable<Integer> {
               [ "${words[*]:0:$#}" = "$*" ]
             }
             """;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish.")
     private Shell shell;

@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.live.ModesAdvice;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.KnownNames;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.Kind;
@@ -19,20 +18,14 @@ import io.jenkins.plugins.greyrelease.runtime.Futures;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
 import io.jenkins.plugins.greyrelease.runtime.ProcessNames;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grey doctor}: whether the clusters can be worked with. */
 @Command(
@@ -48,13 +41,7 @@ import picocli.CommandLine.Spec;
             "",
             "Exit code 1 where something is missing, 3 where a cluster cannot be reached."
         })
-final class DoctorCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
+final class DoctorCommand extends FleetCommand {
 
     @Option(
             names = "--namespace",
@@ -77,7 +64,6 @@ final class DoctorCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         checkSteps();
         FleetSpec fleet = clusters.spec();
-        PrintWriter out = spec.commandLine().getOut();
         int code = ExitCodes.OK;
         try (LiveScheduler live = new LiveScheduler(2, failure -> CommandFailures.told(failure, err(), true));
                 KubernetesFleet client = clusters.open(fleet, live)) {
@@ -97,11 +83,11 @@ final class DoctorCommand implements Callable<Integer> {
                                         .toList()));
             }
             for (Map.Entry<String, CompletableFuture<ClusterCheck>> each : all.entrySet()) {
-                code = Math.max(code, told(each.getKey(), each.getValue(), out));
+                code = Math.max(code, told(each.getKey(), each.getValue()));
                 if (!each.getValue().isCompletedExceptionally()) {
-                    modes.get(each.getKey()).join().forEach(remark -> out.println("        note: " + remark));
+                    modes.get(each.getKey()).join().forEach(remark -> out().println("        note: " + remark));
                 }
-                out.flush();
+                out().flush();
             }
         }
         return code;
@@ -120,10 +106,6 @@ final class DoctorCommand implements Callable<Integer> {
                 .thenApply(notes -> notes.stream().flatMap(List::stream).toList());
     }
 
-    private PrintWriter err() {
-        return spec.commandLine().getErr();
-    }
-
     private void checkSteps() {
         List<String> known =
                 Role.ALL.stream().flatMap(role -> role.steps().stream()).toList();
@@ -133,13 +115,12 @@ final class DoctorCommand implements Callable<Integer> {
                         "--step: '" + step + "' is no step that works with clusters" + ProcessNames.hint(step, known))
                 .toList();
         if (!wrong.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(), String.join("; ", wrong) + " (known: " + String.join(", ", known) + ")");
+            throw usageError(String.join("; ", wrong) + " (known: " + String.join(", ", known) + ")");
         }
     }
 
     /** Says what was found; the exit code of this cluster. */
-    private int told(String cluster, CompletableFuture<ClusterCheck> found, PrintWriter out) {
+    private int told(String cluster, CompletableFuture<ClusterCheck> found) {
         ClusterCheck checkup;
         try {
             checkup = found.join();
@@ -148,31 +129,31 @@ final class DoctorCommand implements Callable<Integer> {
                 throw e;
             }
 
-            out.println("not ok  " + cause.cluster() + ": " + cause.words());
+            out().println("not ok  " + cause.cluster() + ": " + cause.words());
             return cause.status() == 0 || cause.unreachable() ? ExitCodes.OPEN : ExitCodes.FAILED;
         }
         boolean good =
                 checkup.problems().isEmpty() && checkup.lacks().stream().noneMatch(lacks -> isWanted(lacks.role()));
-        out.println((good ? "ok      " : "not ok  ") + cluster + ": Kubernetes "
+        out().println((good ? "ok      " : "not ok  ") + cluster + ": Kubernetes "
                 + checkup.server().version()
                 + checkup.user().map(user -> ", as " + user).orElse("")
                 + (checkup.namespaces().isEmpty()
                         ? ", all namespaces"
                         : ", namespaces " + String.join(", ", checkup.namespaces())));
-        checkup.problems().forEach(problem -> out.println("        " + problem));
-        checkup.remarks().forEach(remark -> out.println("        note: " + remark));
-        checkup.lacks().forEach(lacks -> lacking(checkup, lacks, out));
+        checkup.problems().forEach(problem -> out().println("        " + problem));
+        checkup.remarks().forEach(remark -> out().println("        note: " + remark));
+        checkup.lacks().forEach(lacks -> lacking(checkup, lacks));
         return good ? ExitCodes.OK : ExitCodes.FAILED;
     }
 
-    private void lacking(ClusterCheck checkup, ClusterCheck.RoleLacks lacks, PrintWriter out) {
+    private void lacking(ClusterCheck checkup, ClusterCheck.RoleLacks lacks) {
         String what = String.join(", ", lacks.role().steps());
         if (!isWanted(lacks.role())) {
-            out.println("        note: not possible here: " + what + "; if it should be, " + lacks.remedy());
+            out().println("        note: not possible here: " + what + "; if it should be, " + lacks.remedy());
             return;
         }
-        lacks.lacks().stream().map(Right.Lack::words).forEach(words -> out.println("        " + words));
-        out.println("        for " + what + ": " + lacks.remedy()
+        lacks.lacks().stream().map(Right.Lack::words).forEach(words -> out().println("        " + words));
+        out().println("        for " + what + ": " + lacks.remedy()
                 + checkup.user().map(user -> " to " + user).orElse(""));
     }
 

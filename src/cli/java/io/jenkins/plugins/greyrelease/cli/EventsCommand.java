@@ -3,27 +3,21 @@ package io.jenkins.plugins.greyrelease.cli;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.events.EventDestination;
 import io.jenkins.plugins.greyrelease.events.EventsService;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.runtime.NamePatterns;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grey events}: tells other systems which pods run where, until it is stopped. */
 @Command(
@@ -38,15 +32,9 @@ import picocli.CommandLine.Spec;
             "Each destination has its own Lease and position in each cluster. If several processes run for one"
                     + " destination, one sends and the others wait. In a terminal, the command only shows events."
         })
-final class EventsCommand implements Callable<Integer> {
+final class EventsCommand extends FleetCommand {
     private static final int STOPPING_SECONDS = 10;
     private static final int HOLDER_ID_LENGTH = 8;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
 
     @Option(
             names = "--to",
@@ -80,15 +68,11 @@ final class EventsCommand implements Callable<Integer> {
         requireLabel("--namespace", namespace);
         Optional<EventDestination> destination = destination(url);
         if (login != null && to == null) {
-            throw new ParameterException(spec.commandLine(), "--login is only for an address: --to");
+            throw usageError("--login is only for an address: --to");
         }
-        PrintWriter err = spec.commandLine().getErr();
-        Consumer<String> log = line -> {
-            err.println("grey: " + line);
-            err.flush();
-        };
+        Consumer<String> log = line -> err().println("grey: " + line);
         ServiceLogin who = who();
-        try (LiveSession session = LiveSession.open(clusters, err)) {
+        try (LiveSession session = LiveSession.open(clusters, err())) {
             // Two processes of one user on one host must not have the same identity.
             String holder = "grey-events/" + session.by() + " " + session.ids().next(HOLDER_ID_LENGTH);
             EventsService.Place place = new EventsService.Place(
@@ -96,8 +80,7 @@ final class EventsCommand implements Callable<Integer> {
             destination.ifPresent(each -> log.accept("the Lease and the position of this destination are named "
                     + each.objectName() + ", in namespace " + namespace));
             EventsService service = url.isEmpty()
-                    ? EventsService.lines(
-                            session.fleet(), place, spec.commandLine().getOut(), log)
+                    ? EventsService.lines(session.fleet(), place, out(), log)
                     : EventsService.webhook(
                             session.fleet(), place, url.get(), who, clusters.client(session.scheduler()), log);
             return untilStopped(service, log);
@@ -110,11 +93,11 @@ final class EventsCommand implements Callable<Integer> {
         try {
             URI url = new URI(text);
             if (url.getHost() == null || !String.valueOf(url.getScheme()).matches("https?")) {
-                throw new ParameterException(spec.commandLine(), problem);
+                throw usageError(problem);
             }
             return url;
         } catch (URISyntaxException e) {
-            throw new ParameterException(spec.commandLine(), problem + " (" + e.getReason() + ")");
+            throw usageError(problem + " (" + e.getReason() + ")");
         }
     }
 
@@ -130,7 +113,7 @@ final class EventsCommand implements Callable<Integer> {
 
     private void requireLabel(String option, String value) {
         if (!NamePatterns.LABEL.matcher(value).matches()) {
-            throw new ParameterException(spec.commandLine(), option + ": " + NamePatterns.LABEL_ALLOWED);
+            throw usageError(option + ": " + NamePatterns.LABEL_ALLOWED);
         }
     }
 

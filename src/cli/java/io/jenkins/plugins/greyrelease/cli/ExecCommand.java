@@ -1,15 +1,12 @@
 package io.jenkins.plugins.greyrelease.cli;
 
-import io.jenkins.plugins.greyrelease.cli.live.CommandTask;
 import io.jenkins.plugins.greyrelease.cli.option.AppOption;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TaskOptions;
 import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,13 +24,7 @@ import picocli.CommandLine.Spec;
             "  grey exec --app shop/cart -- cat /etc/resolv.conf",
             "  grey exec --app shop/cart --image 2.0 --as-user app 'jcmd 1 VM.flags | head'"
         })
-final class ExecCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
+final class ExecCommand extends FleetCommand {
 
     @Mixin
     private AppOption app;
@@ -60,6 +51,6 @@ final class ExecCommand implements Callable<Integer> {
         given.put("namespace", app.namespace());
         given.put("command", command.size() == 1 ? command.get(0) : command);
         PodExecArgs args = PodExecArgs.from(given);
-        return CommandTask.code(CommandTask.run(spec, clusters, args));
+        return run(args);
     }
 }

@@ -5,7 +5,6 @@ import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.option.CheckOptions;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FailoverOptions;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.failover.Failover;
 import io.jenkins.plugins.greyrelease.failover.FailoverHooks;
 import io.jenkins.plugins.greyrelease.failover.FailoverPlan;
@@ -15,17 +14,13 @@ import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverRun;
 import io.jenkins.plugins.greyrelease.step.failover.SwitchEnvironment;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code grey failover}: moves the apps of a cluster or data centre to others. */
 @Command(
@@ -42,15 +37,9 @@ import picocli.CommandLine.Spec;
             "Exit code 0: done; 1: some apps have not moved; 2: rejected, nothing was changed; 3: a cluster is"
                     + " unreachable, so run the command again later."
         })
-final class FailoverCommand implements Callable<Integer> {
+final class FailoverCommand extends FleetCommand {
     private static final DateTimeFormatter CLOCK =
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
 
     @Mixin
     private FailoverOptions options;
@@ -58,11 +47,10 @@ final class FailoverCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         ClusterFailoverArgs args = options.args();
-        PrintWriter err = spec.commandLine().getErr();
-        try (LiveSession session = LiveSession.open(clusters, err)) {
+        try (LiveSession session = LiveSession.open(clusters, err())) {
             FailoverScope scope = args.scope(session.fleet());
             if (!args.terms().dryRun() && !confirmed(session, args)) {
-                err.println("grey: nothing was changed");
+                err().println("grey: nothing was changed");
                 return ExitCodes.ABORTED;
             }
             Failover failover = new Failover(
@@ -74,8 +62,7 @@ final class FailoverCommand implements Callable<Integer> {
                     new Terminal(session));
             FailoverResult result = await(failover);
             if (!result.reason().isEmpty()) {
-                err.println("grey: " + result.reason());
-                err.flush();
+                err().println("grey: " + result.reason());
             }
             return switch (result.outcome()) {
                 case DONE -> ExitCodes.OK;
@@ -85,7 +72,7 @@ final class FailoverCommand implements Callable<Integer> {
                 case OPEN, UNREACHABLE -> ExitCodes.OPEN;
             };
         } catch (InterruptedException e) {
-            err.println("grey: stopped; what has begun is left as it is. Run it again to go on");
+            err().println("grey: stopped; what has begun is left as it is. Run it again to go on");
             return ExitCodes.ABORTED;
         }
     }
@@ -97,7 +84,7 @@ final class FailoverCommand implements Callable<Integer> {
         }
         String question = (args.terms().back() ? "Return" : "Move") + " the apps of " + String.join(", ", args.from())
                 + " to " + String.join(", ", args.to()) + "? (--plan shows which)";
-        return new BatchCheck(new CheckOptions(), System.in, session.person()).confirmed(question, this::print);
+        return new BatchCheck(new CheckOptions(), System.in, session.person()).confirmed(question, out()::println);
     }
 
     /** Ctrl-C lets writes that are under way come to their end. */
@@ -111,14 +98,6 @@ final class FailoverCommand implements Callable<Integer> {
         }
     }
 
-    private void print(String line) {
-        PrintWriter out = spec.commandLine().getOut();
-        synchronized (out) {
-            out.println(line);
-            out.flush();
-        }
-    }
-
     /** What the failover says, with the time where something changes. */
     private final class Terminal implements FailoverHooks {
         private final LiveSession session;
@@ -129,7 +108,7 @@ final class FailoverCommand implements Callable<Integer> {
 
         @Override
         public void planned(List<String> lines) {
-            lines.forEach(FailoverCommand.this::print);
+            lines.forEach(out()::println);
         }
 
         @Override
@@ -154,7 +133,7 @@ final class FailoverCommand implements Callable<Integer> {
 
         @Override
         public void log(String line) {
-            print(CLOCK.format(session.scheduler().now()) + "  " + line);
+            out().println(CLOCK.format(session.scheduler().now()) + "  " + line);
         }
 
         @Override

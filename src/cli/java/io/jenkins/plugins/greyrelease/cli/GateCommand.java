@@ -20,20 +20,15 @@ import io.jenkins.plugins.greyrelease.step.gate.GateReplay;
 import io.jenkins.plugins.greyrelease.step.gate.MetricGateArgs;
 import io.jenkins.plugins.greyrelease.step.gate.MetricScopes;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grey gate --replay}: what {@code metricGate} would have said in the past. */
 @Command(
@@ -48,14 +43,8 @@ import picocli.CommandLine.Spec;
             "",
             "'kubectl get replicasets' has the names of both versions."
         })
-final class GateCommand implements Callable<Integer> {
+final class GateCommand extends FleetCommand {
     private static final Pattern REPLICA_SET = Pattern.compile("([a-z0-9.-]+)-([a-z0-9]+)");
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
 
     @Mixin
     private AppOption app;
@@ -84,25 +73,23 @@ final class GateCommand implements Callable<Integer> {
         String stable = hash("--old", old);
         String canary = hash("--new", fresh);
         if (stable.equals(canary)) {
-            throw bad("--old and --new: both are " + old + "; name two versions");
+            throw usageError("--old and --new: both are " + old + "; name two versions");
         }
         VersionPodNames pods = new VersionPodNames(app.namespace(), app.name(), stable, canary);
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
         FleetSpec fleet = clusters.wholeFleet();
         FleetOptions.checkExtensions(fleet);
-        try (Connections connections = clusters.connect(fleet, 2, failure -> failure.printStackTrace(err))) {
+        try (Connections connections = clusters.connect(fleet, 2, failure -> failure.printStackTrace(err()))) {
             Scheduler scheduler = connections.scheduler();
             Duration takes = Measurement.WARM_UP.plus(args.terms().measure());
             if (from.plus(takes).isAfter(scheduler.now())) {
-                throw bad("--replay: the gate takes " + Durations.shown(takes) + "; it would not be over yet after "
-                        + from);
+                throw usageError("--replay: the gate takes " + Durations.shown(takes)
+                        + "; it would not be over yet after " + from);
             }
             List<VersionMetrics> places = places(fleet, servers(connections.services(), args), args.requests(), pods);
             GateReplay result = LiveSession.await(
-                    GateReplay.of(args, places, from, scheduler, line -> err.println("grey: " + line)));
-            out.println(result.verdict() + " after " + Durations.shown(result.after()) + ": " + result.words());
-            out.println("leads to: " + result.leads());
+                    GateReplay.of(args, places, from, scheduler, line -> err().println("grey: " + line)));
+            out().println(result.verdict() + " after " + Durations.shown(result.after()) + ": " + result.words());
+            out().println("leads to: " + result.leads());
             return result.leads().equals("continue") ? ExitCodes.OK : ExitCodes.FAILED;
         }
     }
@@ -124,8 +111,9 @@ final class GateCommand implements Callable<Integer> {
     private String release() {
         String[] parts = fresh.substring(app.name().length() + 1).split("-");
         if (parts.length != 2) {
-            throw bad("--new: '" + fresh + "' does not contain a release id, which metrics by Service need. Specify"
-                    + " the ReplicaSet that the release created, such as " + app.name() + "-x7f2a-86b9c8f58f");
+            throw usageError(
+                    "--new: '" + fresh + "' does not contain a release id, which metrics by Service need. Specify"
+                            + " the ReplicaSet that the release created, such as " + app.name() + "-x7f2a-86b9c8f58f");
         }
         return parts[0];
     }
@@ -134,7 +122,7 @@ final class GateCommand implements Callable<Integer> {
         try {
             return MetricServers.chosen(services.metrics(), args.source(), args.requests());
         } catch (IllegalStateException e) {
-            throw bad(e.getMessage());
+            throw usageError(e.getMessage());
         }
     }
 
@@ -142,13 +130,9 @@ final class GateCommand implements Callable<Integer> {
     private String hash(String option, String replicaSet) {
         Matcher name = REPLICA_SET.matcher(replicaSet);
         if (!name.matches() || !replicaSet.startsWith(app.name() + "-")) {
-            throw bad(option + ": '" + replicaSet + "' is no ReplicaSet of " + app.name()
+            throw usageError(option + ": '" + replicaSet + "' is no ReplicaSet of " + app.name()
                     + "; 'kubectl get replicasets' has their names");
         }
         return name.group(2);
-    }
-
-    private ParameterException bad(String what) {
-        return new ParameterException(spec.commandLine(), what);
     }
 }

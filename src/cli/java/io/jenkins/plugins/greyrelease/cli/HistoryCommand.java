@@ -5,7 +5,6 @@ import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.OneApp;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
@@ -19,7 +18,6 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseBeginning;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -30,14 +28,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grey history}: who released what, as the clusters keep it. */
 @Command(
@@ -51,18 +46,12 @@ import picocli.CommandLine.Spec;
             "  grey history --since today      all apps",
             "  grey history shop/cart          one app"
         })
-final class HistoryCommand implements Callable<Integer> {
+final class HistoryCommand extends FleetCommand {
     private static final ZoneId HERE = ZoneId.systemDefault();
     private static final DateTimeFormatter WHEN =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(HERE);
     private static final DateTimeFormatter CLOCK =
             DateTimeFormatter.ofPattern("HH:mm").withZone(HERE);
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
 
     @Mixin
     private OneApp app;
@@ -80,9 +69,7 @@ final class HistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Optional<AppKey> only = app.key();
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
-        try (LiveSession session = LiveSession.open(clusters, err)) {
+        try (LiveSession session = LiveSession.open(clusters, err())) {
             Instant from = from(session.scheduler().now());
             ReleaseHistory history = LiveSession.await(ReleaseHistory.of(session.fleet(), only));
             if (only.isPresent() && history.errors().isEmpty() && lines(history).isEmpty()) {
@@ -90,22 +77,19 @@ final class HistoryCommand implements Callable<Integer> {
             }
             ReleaseHistory shown = history.since(from);
             if (json) {
-                out.println(HistoryJson.of(shown));
+                out().println(HistoryJson.of(shown));
             } else {
                 int width = Consoles.size().columns();
                 List<String> lines = lines(shown);
-                lines.forEach(line -> out.println(TextTables.wrapped(line, width, "      ")));
+                lines.forEach(line -> out().println(TextTables.wrapped(line, width, "      ")));
                 if (lines.isEmpty()) {
-                    out.println((history.errors().isEmpty() ? "the clusters" : "the reachable clusters")
+                    out().println((history.errors().isEmpty() ? "the clusters" : "the reachable clusters")
                             + " keep no release"
                             + only.map(key -> " of " + key.words()).orElse("")
                             + (since == null ? "" : " since " + WHEN.format(from)));
                 }
             }
-            out.flush();
-            history.errors().forEach((cluster, why) -> err.println("grey: " + cluster + " is missing: " + why));
-            err.flush();
-            return history.errors().isEmpty() ? ExitCodes.OK : ExitCodes.OPEN;
+            return reportMissing(history.errors());
         } catch (InterruptedException e) {
             return ExitCodes.ABORTED;
         }

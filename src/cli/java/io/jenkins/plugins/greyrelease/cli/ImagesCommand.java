@@ -3,7 +3,6 @@ package io.jenkins.plugins.greyrelease.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.KnownNames;
 import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.Registries;
@@ -15,18 +14,12 @@ import io.jenkins.plugins.greyrelease.image.survey.ContainerImage;
 import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grey images}: which application stands on which base image. */
 @Command(
@@ -42,15 +35,9 @@ import picocli.CommandLine.Spec;
             "Exit code 3: a cluster or a registry did not answer, and the list is not whole. With --check 1: an app"
                     + " does not stand on the released version of its base."
         })
-final class ImagesCommand implements Callable<Integer> {
+final class ImagesCommand extends FleetCommand {
     private static final List<String> HEAD =
             List.of("base", "stands on", "released", "app", "container", "image", "clusters");
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
 
     @Option(
             names = "--type",
@@ -78,16 +65,15 @@ final class ImagesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
-        try (LiveSession session = LiveSession.open(clusters, spec.commandLine().getErr())) {
+        try (LiveSession session = LiveSession.open(clusters, err())) {
             Registries known = session.registries();
             check(known);
             BaseReport all = LiveSession.await(BaseSurvey.of(session.fleet(), known, session.scheduler()));
             BaseReport report = all.only(each -> wanted(each, known));
             // what is counted is counted among all of them
             BaseReport shown = old ? report.only(ImagesCommand::isOld) : report;
-            out.print(json ? json(shown) : text(shown.lines(), report.summary()));
-            out.flush();
+            out().print(json ? json(shown) : text(shown.lines(), report.summary()));
+            out().flush();
             return code(report);
         } catch (InterruptedException e) {
             return ExitCodes.ABORTED;
@@ -96,8 +82,7 @@ final class ImagesCommand implements Callable<Integer> {
 
     private void check(Registries known) {
         if (known.all().isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(), "--fleet: it names no registries, and they tell what images were built on");
+            throw usageError("--fleet: it names no registries, and they tell what images were built on");
         }
         List<String> wrong = new ArrayList<>();
         for (String name : registries) {
@@ -108,7 +93,7 @@ final class ImagesCommand implements Callable<Integer> {
             }
         }
         if (!wrong.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), String.join("\n", wrong));
+            throw usageError(String.join("\n", wrong));
         }
     }
 

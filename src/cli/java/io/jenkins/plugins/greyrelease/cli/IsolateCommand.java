@@ -1,30 +1,24 @@
 package io.jenkins.plugins.greyrelease.cli;
 
-import io.jenkins.plugins.greyrelease.cli.live.CommandTask;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
 import io.jenkins.plugins.greyrelease.cli.option.AppOption;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
-import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TaskOptions;
 import io.jenkins.plugins.greyrelease.disruption.IsolatedPod;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
 import io.jenkins.plugins.greyrelease.release.overview.Asked;
 import io.jenkins.plugins.greyrelease.step.pod.IsolatePodArgs;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code grey isolate}: takes a pod out of service for analysis, and lists those that are. */
@@ -38,15 +32,9 @@ import picocli.CommandLine.Spec;
             "  grey isolate --app shop/cart --pod worst    the pod with the most restarts",
             "  grey isolate --list                         all isolated pods"
         })
-final class IsolateCommand implements Callable<Integer> {
+final class IsolateCommand extends FleetCommand {
     private static final DateTimeFormatter WHEN =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneId.systemDefault());
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
 
     @Mixin
     private AppOption app;
@@ -68,23 +56,20 @@ final class IsolateCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Map<String, Object> given = options.given();
         if (list != given.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(), "say what to do: --app NAMESPACE/NAME with --pod NAME|worst, or --list");
+            throw usageError("say what to do: --app NAMESPACE/NAME with --pod NAME|worst, or --list");
         }
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
         if (list) {
-            try (LiveSession session = LiveSession.open(clusters, err)) {
-                return list(session, out, err);
+            try (LiveSession session = LiveSession.open(clusters, err())) {
+                return list(session);
             }
         }
         given.put("app", app.name());
         given.put("namespace", app.namespace());
         IsolatePodArgs args = IsolatePodArgs.from(given);
-        return CommandTask.code(CommandTask.run(spec, clusters, args));
+        return run(args);
     }
 
-    private int list(LiveSession session, PrintWriter out, PrintWriter err) throws InterruptedException {
+    private int list(LiveSession session) throws InterruptedException {
         Asked<List<IsolatedPod>> asked = LiveSession.await(IsolatedPod.in(session.fleet()));
         List<IsolatedPod> pods = asked.answers().values().stream()
                 .flatMap(List::stream)
@@ -95,14 +80,11 @@ final class IsolateCommand implements Callable<Integer> {
             SimilarApp.requireKnown(session, app.key());
         }
         List<List<String>> rows = pods.stream().map(IsolateCommand::row).toList();
-        out.print(TextTables.fitted(rows, Consoles.size().columns(), "      "));
+        out().print(TextTables.fitted(rows, Consoles.size().columns(), "      "));
         if (pods.isEmpty()) {
-            out.println("no pod is isolated" + (asked.errors().isEmpty() ? "" : " in the reachable clusters"));
+            out().println("no pod is isolated" + (asked.errors().isEmpty() ? "" : " in the reachable clusters"));
         }
-        out.flush();
-        asked.errors().forEach((cluster, why) -> err.println("grey: " + cluster + " is missing: " + why));
-        err.flush();
-        return asked.errors().isEmpty() ? ExitCodes.OK : ExitCodes.OPEN;
+        return reportMissing(asked.errors());
     }
 
     private static List<String> row(IsolatedPod pod) {

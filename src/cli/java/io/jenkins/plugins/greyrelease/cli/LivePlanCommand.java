@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.cli.live.BatchCheck;
 import io.jenkins.plugins.greyrelease.cli.live.LiveHost;
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.CheckOptions;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
@@ -18,20 +19,15 @@ import io.jenkins.plugins.greyrelease.runtime.LocalTimes;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.release.SavedRelease;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grey plan --against live}: what {@code grey run} with the same arguments would do, and whether it may. */
 @Command(
@@ -41,12 +37,9 @@ import picocli.CommandLine.Spec;
         customSynopsis = "grey plan --against live (--fleet FILE | --context LIST) --app NAMESPACE/NAME ...",
         description = "Counts a plan in the clusters themselves, and finds everything that a release would refuse:"
                 + " reviews, reads and dry runs only. The hash is the release's own.")
-final class LivePlanCommand implements Callable<Integer> {
+final class LivePlanCommand extends BaseCommand {
     static final String NAME = "plan-against";
     private static final String AGAINST = "--against";
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = AGAINST, required = true, paramLabel = "live", description = "Says that clusters are asked.")
     private String against;
@@ -82,25 +75,23 @@ final class LivePlanCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (!against.equals("live")) {
-            throw new ParameterException(
-                    spec.commandLine(), "--against: '" + against + "' cannot be planned against; it is 'live'");
+            throw usageError("--against: '" + against + "' cannot be planned against; it is 'live'");
         }
         TextFiles.mustBeWritable(outFile);
-        PrintWriter err = spec.commandLine().getErr();
         var request = release.request(List.of());
-        try (LiveSession session = LiveSession.open(clusters, err)) {
+        try (LiveSession session = LiveSession.open(clusters, err())) {
             LiveHost host = new LiveHost(
                     session,
                     (wanted, hooks, ifBusy) -> {
                         throw new IllegalStateException("a plan begins no release");
                     },
                     new BatchCheck(new CheckOptions(), System.in, session.person()),
-                    err);
+                    err());
             ReleaseSpec wanted = SimilarApp.await(session, release.app().key(), request.spec(host));
             ReleaseForecast forecast = LiveSession.await(session.forecast(wanted));
             if (outFile != null && !forecast.underWay().isEmpty()) {
-                err.println("grey: release " + forecast.underWay() + " is under way, and would go on; plan the next one"
-                        + " when it has ended");
+                err().println("grey: release " + forecast.underWay()
+                        + " is under way, and would go on; plan the next one" + " when it has ended");
                 return ExitCodes.BAD_INPUT;
             }
             if (outFile != null && forecast.plan().isPresent()) {
@@ -115,32 +106,30 @@ final class LivePlanCommand implements Callable<Integer> {
     }
 
     private int told(ReleaseForecast forecast, String app) {
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
         Optional<Plan> plan = forecast.plan();
         if (plan.isEmpty()) {
-            err.println("grey: a release of " + app + " would not begin:");
+            err().println("grey: a release of " + app + " would not begin:");
             AlikeProblems.joined(forecast.problems())
-                    .forEach(problem -> err.println("  " + LocalTimes.in(ZoneId.systemDefault(), problem)));
-            err.flush();
+                    .forEach(problem -> err().println("  " + LocalTimes.in(ZoneId.systemDefault(), problem)));
+            err().flush();
             return forecast.answered() ? ExitCodes.BAD_INPUT : ExitCodes.OPEN;
         }
         if (json) {
-            out.print(PlanJson.write(plan.get()));
+            out().print(PlanJson.write(plan.get()));
         } else {
-            out.println(app + ": " + plan.get().total() + " pods in "
+            out().println(app + ": " + plan.get().total() + " pods in "
                     + plan.get().desired().size() + " clusters, plan hash "
                     + plan.get().hash().substring(0, 16));
             if (!forecast.underWay().isEmpty()) {
-                out.println("would go on with release " + forecast.underWay() + ", which is under way");
+                out().println("would go on with release " + forecast.underWay() + ", which is under way");
             }
-            forecast.remarks().forEach(out::println);
-            forecast.unproven().forEach(text -> out.println("note: " + text));
-            forecast.already().forEach(cluster -> out.println(cluster + " runs the new version already"));
-            out.println();
-            out.print(plan.get().table());
+            forecast.remarks().forEach(out()::println);
+            forecast.unproven().forEach(text -> out().println("note: " + text));
+            forecast.already().forEach(cluster -> out().println(cluster + " runs the new version already"));
+            out().println();
+            out().print(plan.get().table());
         }
-        out.flush();
+        out().flush();
         return ExitCodes.OK;
     }
 }

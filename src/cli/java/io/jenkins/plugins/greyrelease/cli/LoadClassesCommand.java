@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.bench.LoopbackClusters;
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystems;
@@ -12,15 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import okhttp3.OkHttpClient;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code grey load-classes}: runs the usual commands on a simulated cluster on loopback. The script {@code grey} lets
@@ -32,7 +29,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description =
                 "Runs the usual commands on a simulated cluster. The script grey keeps the classes that they load.")
-final class LoadClassesCommand implements Callable<Integer> {
+final class LoadClassesCommand extends BaseCommand {
     private static final double PACE = 40;
     private static final String CLUSTER = "simulated";
     private static final String APP = "shop/cart";
@@ -49,9 +46,6 @@ final class LoadClassesCommand implements Callable<Integer> {
 
     private static final String HTTP2 = "okhttp3/internal/http2/";
     private static final String CLASS = ".class";
-
-    @Spec
-    private CommandSpec spec;
 
     @Override
     public Integer call() throws IOException {
@@ -78,7 +72,7 @@ final class LoadClassesCommand implements Callable<Integer> {
             Files.delete(pipeline);
             Files.delete(folder);
         }
-        errors.forEach(error -> spec.commandLine().getErr().println("grey: a mistake in the simulation: " + error));
+        errors.forEach(error -> err().println("grey: a mistake in the simulation: " + error));
         return errors.isEmpty() ? worst : ExitCodes.BUG;
     }
 
@@ -126,7 +120,6 @@ final class LoadClassesCommand implements Callable<Integer> {
     }
 
     private int run(List<String> command) {
-        PrintWriter out = spec.commandLine().getOut();
-        return Grey.run(out, spec.commandLine().getErr(), command.toArray(String[]::new));
+        return Grey.run(out(), err(), command.toArray(String[]::new));
     }
 }

@@ -1,18 +1,12 @@
 package io.jenkins.plugins.greyrelease.cli;
 
-import io.jenkins.plugins.greyrelease.cli.live.CommandTask;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.step.node.NodeLabelsArgs;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code grey node-labels}: labels nodes as a table says. */
 @Command(
@@ -24,12 +18,7 @@ import picocli.CommandLine.Spec;
             "  grey node-labels --file nodes.csv --columns rack=topology.example/rack    shows the changes",
             "  grey node-labels --file nodes.csv --columns rack=topology.example/rack --apply"
         })
-final class NodeLabelsCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
+final class NodeLabelsCommand extends FleetCommand {
 
     @Option(
             names = "--file",
@@ -63,6 +52,6 @@ final class NodeLabelsCommand implements Callable<Integer> {
         given.put("apply", apply);
         given.put("force", force);
         NodeLabelsArgs args = NodeLabelsArgs.from(given);
-        return CommandTask.code(CommandTask.run(spec, clusters, args));
+        return run(args);
     }
 }

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.cli;
 
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.jenkins.plugins.greyrelease.cli.option.KnownNames;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSelection;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
@@ -22,24 +23,67 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Option;
 
 /**
  * What {@code grey plan} was given; anything may be null that was not.
- *
- * @param clusters names, {@code label:value} or {@code name=pods}
  */
-record PlanInput(
-        String app,
-        String namespace,
-        String batches,
-        String spread,
-        List<String> clusters,
-        Path fleet,
-        Path manifests,
-        int maxParallel,
-        boolean strict) {
-
+final class PlanInput {
     private static final Pattern COUNTED = Pattern.compile("(.*)=(\\d{1,6})");
+
+    @Option(names = "--app", paramLabel = "NAME", description = "Name of the Deployment.")
+    private String app;
+
+    @Option(
+            names = "--namespace",
+            paramLabel = "NAME",
+            defaultValue = "default",
+            description = "Where it lives (default: ${DEFAULT-VALUE}).")
+    private String namespace;
+
+    @Option(
+            names = "--batches",
+            paramLabel = "SIZES",
+            description = "Sizes in order, with commas: pods, a percentage of the total, or 'rest'. A size is what the"
+                    + " batch adds, not what is reached with it.")
+    private String batches;
+
+    @Option(
+            names = "--spread",
+            paramLabel = "HOW",
+            defaultValue = "sequence",
+            description =
+                    "sequence: cluster after cluster, each with all batches; even: each batch over all clusters in"
+                            + " proportion; fill: counted over the fleet, first cluster first (default:"
+                            + " ${DEFAULT-VALUE}).")
+    private String spread;
+
+    @Option(
+            names = "--clusters",
+            paramLabel = "LIST",
+            split = ",",
+            completionCandidates = KnownNames.Clusters.class,
+            description = "Names, 'label:value' or 'name=pods', in order, with commas (default: all of the fleet).")
+    private List<String> clusters = List.of();
+
+    @Option(names = "--fleet", paramLabel = "FILE", description = "fleet.yaml with the clusters.")
+    private Path fleet;
+
+    @Option(
+            names = "--manifests",
+            paramLabel = "PATH",
+            description = "File or directory with the Deployment, for its number of pods.")
+    private Path manifests;
+
+    @Option(
+            names = "--max-parallel",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Clusters at once in 'sequence' (default: ${DEFAULT-VALUE}).")
+    private int maxParallel;
+
+    @Option(names = "--strict", description = "Batches beyond the total are an error instead of being cut.")
+    private boolean strict;
 
     /**
      * The plan.

@@ -5,7 +5,6 @@ import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.release.fleet.ReleaseForecast;
 import io.jenkins.plugins.greyrelease.release.remote.ReleasesUnderWay;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -26,14 +25,10 @@ final class PromotionQuestion {
     }
 
     boolean confirmed(ReleasesUnderWay now) throws InterruptedException {
-        PrintWriter out = command.spec().commandLine().getOut();
         String question = "All clusters of release " + now.releases().get(0) + " of "
                 + command.app().whole() + " go to the new version at once. " + unchecked(now) + "\nPromote it? (for one"
                 + " batch: grey next)";
-        return new BatchCheck(command.check(), System.in, session.person()).confirmed(question, line -> {
-            out.println(line);
-            out.flush();
-        });
+        return new BatchCheck(command.check(), System.in, session.person()).confirmed(question, command.out()::println);
     }
 
     private String unchecked(ReleasesUnderWay now) throws InterruptedException {

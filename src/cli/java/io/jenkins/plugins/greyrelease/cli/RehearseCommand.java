@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.live.LiveProgress;
 import io.jenkins.plugins.greyrelease.cli.live.LogProgress;
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.ExtensionJars;
@@ -13,21 +14,23 @@ import io.jenkins.plugins.greyrelease.rehearsal.RehearsalProgress;
 import io.jenkins.plugins.greyrelease.rehearsal.RehearsalResult;
 import io.jenkins.plugins.greyrelease.rehearsal.WriteLog;
 import io.jenkins.plugins.greyrelease.rehearsal.report.Report;
+import io.jenkins.plugins.greyrelease.rehearsal.trace.ClusterOutcome;
+import io.jenkins.plugins.greyrelease.rehearsal.trace.Finding;
+import io.jenkins.plugins.greyrelease.rehearsal.trace.Findings;
+import io.jenkins.plugins.greyrelease.rehearsal.trace.Trace;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.TraceJson;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.TraceText;
 import io.jenkins.plugins.greyrelease.release.fleet.ReleaseEngine;
+import io.jenkins.plugins.greyrelease.runtime.Durations;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code grey rehearse}: carries a Jenkinsfile out on simulated clusters and shows what happened. */
 @Command(
@@ -42,10 +45,7 @@ import picocli.CommandLine.Spec;
             "  grey rehearse --seed 42                  a release drawn from the seed, faults and all",
             "  grey rehearse --seed 42 --traffic        random traffic releases in a namespace with several apps"
         })
-final class RehearseCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
+final class RehearseCommand extends BaseCommand {
 
     @Mixin
     private RehearseInput input;
@@ -76,8 +76,7 @@ final class RehearseCommand implements Callable<Integer> {
         TextFiles.mustBeWritable(report);
         TextFiles.mustBeWritable(trace);
         TextFiles.mustBeWritable(writes);
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter said = json ? spec.commandLine().getErr() : out;
+        PrintWriter said = json ? err() : out();
         boolean live = !json && Consoles.attended() && System.getenv("NO_COLOR") == null;
         RehearsalProgress progress = live ? new LiveProgress(said) : new LogProgress(said);
         EngineFactory engine = (fleet, registries, scheduler, ids) -> new ReleaseEngine(
@@ -93,10 +92,10 @@ final class RehearseCommand implements Callable<Integer> {
             Files.writeString(trace, TraceText.of(result.trace()));
         }
         if (json) {
-            out.print(TraceJson.of(result.trace()));
-            out.flush();
+            out().print(TraceJson.of(result.trace()));
+            out().flush();
         }
-        new RehearsalSummary(said).print(result, report);
+        printSummary(result, said);
         return exitCode(result);
     }
 
@@ -114,5 +113,32 @@ final class RehearseCommand implements Callable<Integer> {
             case BROKEN -> ExitCodes.BUG;
             case STOPPED -> ExitCodes.ABORTED;
         };
+    }
+
+    /** The last lines of a rehearsal: the outcome in each cluster, the findings and the verdict. */
+    private void printSummary(RehearsalResult result, PrintWriter out) {
+        Trace trace = result.trace();
+        out.println();
+        result.failure().ifPresent(why -> out.println(trace.verdict().title() + ": " + why));
+        for (ClusterOutcome outcome : trace.outcomes()) {
+            out.printf(
+                    "  %-12s %-16s %s%s%n",
+                    outcome.cluster(),
+                    outcome.app(),
+                    outcome.result().title(),
+                    outcome.remark().isEmpty() ? "" : ": " + outcome.remark());
+        }
+        for (Finding finding : Findings.of(trace)) {
+            out.println("  " + finding.weight().title() + ": " + finding.text());
+        }
+        out.println();
+        out.println(trace.verdict().title() + ". " + trace.sentence());
+        out.printf(
+                "%s of virtual time, %d events with all invariants checked, seed %d. Report: %s%n",
+                Durations.words(trace.length()),
+                trace.simulation().events(),
+                trace.simulation().seed(),
+                report);
+        out.flush();
     }
 }

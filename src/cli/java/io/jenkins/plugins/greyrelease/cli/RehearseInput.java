@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.autoscaler.AutoscaleConfig;
+import io.jenkins.plugins.greyrelease.cli.option.ResumeHint;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.cli.option.VoteOptions;
 import io.jenkins.plugins.greyrelease.cli.pipeline.TerminalInputGate;
@@ -264,9 +265,7 @@ final class RehearseInput {
 
     private static void add(List<String> words, String option, Object value) {
         if (value != null) {
-            String text = value.toString();
-            words.add(option);
-            words.add(text.matches("[\\w@%+=:,./-]+") ? text : "'" + text.replace("'", "'\\''") + "'");
+            words.addAll(List.of(option, ResumeHint.quoted(value.toString())));
         }
     }
 }

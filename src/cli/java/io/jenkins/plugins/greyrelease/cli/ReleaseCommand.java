@@ -6,7 +6,6 @@ import io.jenkins.plugins.greyrelease.cli.option.AppOption;
 import io.jenkins.plugins.greyrelease.cli.option.CheckOptions;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.KnownNames;
 import io.jenkins.plugins.greyrelease.cli.option.ResumeHint;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
@@ -16,27 +15,18 @@ import io.jenkins.plugins.greyrelease.release.remote.RemoteCommand;
 import io.jenkins.plugins.greyrelease.release.remote.RemoteCommand.Answer;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * A command for a release that is under way: first to the process that drives it, a Jenkins or another {@code grey}, by
  * a label in the cluster; where nobody does, this command drives it itself.
  */
-abstract class ReleaseCommand implements Callable<Integer> {
+abstract class ReleaseCommand extends FleetCommand {
     private final Command order;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
 
     @Mixin
     private AppOption app;
@@ -54,7 +44,9 @@ abstract class ReleaseCommand implements Callable<Integer> {
     }
 
     /** What follows each batch, where this command drives the release from here on. */
-    abstract CheckOptions check();
+    CheckOptions check() {
+        return new CheckOptions();
+    }
 
     /** Asks at the terminal if a confirmation is needed; blocks until somebody says yes or no. */
     boolean confirmed(LiveSession session, ReleasesUnderWay now) throws InterruptedException {
@@ -69,15 +61,6 @@ abstract class ReleaseCommand implements Callable<Integer> {
         return app;
     }
 
-    /** Whether only some clusters of the fleet are meant. */
-    boolean choosesClusters() {
-        return clusters.chooses();
-    }
-
-    FleetOptions clusters() {
-        return clusters;
-    }
-
     List<String> without() {
         return without;
     }
@@ -90,11 +73,10 @@ abstract class ReleaseCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         check().verify(Consoles.attended());
         String whole = app.whole();
-        PrintWriter err = spec.commandLine().getErr();
-        try (LiveSession session = LiveSession.open(clusters, err)) {
+        try (LiveSession session = LiveSession.open(clusters, err())) {
             ReleasesUnderWay now = LiveSession.await(
                     ReleasesUnderWay.find(session.fleet(), app.namespace(), app.name(), session.scheduler()));
-            now.silent().forEach(each -> err.println("grey: not asked: " + each.getMessage()));
+            now.silent().forEach(each -> err().println("grey: not asked: " + each.getMessage()));
             if (now.locked().isEmpty()
                     && !now.driven().isEmpty()
                     && !now.silent().isEmpty()) {
@@ -107,41 +89,38 @@ abstract class ReleaseCommand implements Callable<Integer> {
                 return two(now, whole);
             }
             if (!confirmed(session, now)) {
-                err.println("grey: nothing was asked of the release");
+                err().println("grey: nothing was asked of the release");
                 return ExitCodes.ABORTED;
             }
             return ask(session, now, now.locked().get(0));
         } catch (InterruptedException e) {
-            err.println("grey: stopped; the release may still carry the command out");
+            err().println("grey: stopped; the release may still carry the command out");
             return ExitCodes.ABORTED;
         } catch (CompletionException e) {
             if (Causes.of(e) instanceof KubeException kube) {
-                err.println("grey: " + kube.getMessage());
+                err().println("grey: " + kube.getMessage());
                 return ExitCodes.OPEN;
             }
             throw e;
-        } finally {
-            err.flush();
         }
     }
 
     private int nothing(LiveSession session, ReleasesUnderWay now) throws InterruptedException {
         String whole = app.whole();
-        PrintWriter err = spec.commandLine().getErr();
         if (!now.silent().isEmpty()) {
-            err.println("grey: no release of " + whole + " was found, and not every cluster answers"
+            err().println("grey: no release of " + whole + " was found, and not every cluster answers"
                     + (order == Command.ROLL_BACK_NOW
                             ? "; to return to the version before in those that do: " + earlier()
                             : ""));
             return ExitCodes.OPEN;
         }
-        err.println(
-                now.others().isEmpty()
-                        ? "grey: no cluster has deployment " + whole + SimilarApp.question(session, app.key())
-                        : "grey: no release of " + whole + " is under way in " + String.join(", ", now.others())
-                                + (order == Command.ROLL_BACK_NOW
-                                        ? "; to return to the version before: " + earlier()
-                                        : ""));
+        err().println(
+                        now.others().isEmpty()
+                                ? "grey: no cluster has deployment " + whole + SimilarApp.question(session, app.key())
+                                : "grey: no release of " + whole + " is under way in " + String.join(", ", now.others())
+                                        + (order == Command.ROLL_BACK_NOW
+                                                ? "; to return to the version before: " + earlier()
+                                                : ""));
         return ExitCodes.BAD_INPUT;
     }
 
@@ -150,18 +129,14 @@ abstract class ReleaseCommand implements Callable<Integer> {
     }
 
     private int two(ReleasesUnderWay now, String whole) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println("grey: several releases of " + whole + " are under way; say which by its clusters:");
-        now.releases()
-                .forEach(release -> err.println(
+        err().println("grey: several releases of " + whole + " are under way; say which by its clusters:");
+        now.releases().forEach(release -> err().println(
                         "  release " + release + ": --clusters " + String.join(",", now.clusters(release))));
         return ExitCodes.BAD_INPUT;
     }
 
     private int ask(LiveSession session, ReleasesUnderWay now, ReleasesUnderWay.Locked first)
             throws InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
         RemoteCommand asking = new RemoteCommand(
                 first,
                 app.namespace(),
@@ -172,18 +147,17 @@ abstract class ReleaseCommand implements Callable<Integer> {
         Answer answer = LiveSession.await(asking.ask(session.proof()));
         if (answer instanceof Answer.Heard heard) {
             String words = heard.words().orElse("received by " + heard.holder());
-            out.println(words);
-            out.println("driven by " + heard.holder());
-            out.flush();
+            out().println(words);
+            out().println("driven by " + heard.holder());
             return heard.refused() ? ExitCodes.BAD_INPUT : ExitCodes.OK;
         }
         if (answer instanceof Answer.Unheard unheard) {
-            err.println("grey: " + unheard.holder() + " drives release " + first.release() + " of " + app.whole()
+            err().println("grey: " + unheard.holder() + " drives release " + first.release() + " of " + app.whole()
                     + " and did not take the command; give it there. Nothing was changed");
             return ExitCodes.FAILED;
         }
         if (answer instanceof Answer.Ended) {
-            err.println("grey: release " + first.release() + " of " + app.whole() + " has ended meanwhile");
+            err().println("grey: release " + first.release() + " of " + app.whole() + " has ended meanwhile");
             return ExitCodes.BAD_INPUT;
         }
         if (first.ended()) {

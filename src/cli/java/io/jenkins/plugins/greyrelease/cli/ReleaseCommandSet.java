@@ -14,15 +14,18 @@ import picocli.CommandLine.Option;
 final class ReleaseCommandSet {
     private ReleaseCommandSet() {}
 
-    /** Commands after which no batch is checked, or that only stop. */
-    private abstract static class Unchecked extends ReleaseCommand {
-        Unchecked(Release.Command order) {
+    /** A command after which batches may follow, so it takes the options of their check. */
+    private abstract static class Checked extends ReleaseCommand {
+        @Mixin
+        private CheckOptions check;
+
+        Checked(Release.Command order) {
             super(order);
         }
 
         @Override
         CheckOptions check() {
-            return new CheckOptions();
+            return check;
         }
     }
 
@@ -32,7 +35,7 @@ final class ReleaseCommandSet {
             mixinStandardHelpOptions = true,
             description =
                     "Pauses a release, whichever process drives it, until somebody resumes, promotes or rolls back.")
-    static final class Pause extends Unchecked {
+    static final class Pause extends ReleaseCommand {
         Pause() {
             super(Release.Command.PAUSE);
         }
@@ -48,17 +51,10 @@ final class ReleaseCommandSet {
                 "",
                 "  grey resume --fleet fleet.yaml --app shop/cart --check './smoke.sh'"
             })
-    static final class Resume extends ReleaseCommand {
-        @Mixin
-        private CheckOptions check;
+    static final class Resume extends Checked {
 
         Resume() {
             super(Release.Command.RESUME);
-        }
-
-        @Override
-        CheckOptions check() {
-            return check;
         }
     }
 
@@ -72,17 +68,10 @@ final class ReleaseCommandSet {
                 "",
                 "  grey next --fleet fleet.yaml --app shop/cart"
             })
-    static final class Next extends ReleaseCommand {
-        @Mixin
-        private CheckOptions check;
+    static final class Next extends Checked {
 
         Next() {
             super(Release.Command.NEXT);
-        }
-
-        @Override
-        CheckOptions check() {
-            return check;
         }
     }
 
@@ -95,7 +84,7 @@ final class ReleaseCommandSet {
                         + " terminal it names the batches and asks first.",
                 "To go on with one batch: grey next."
             })
-    static final class Promote extends Unchecked {
+    static final class Promote extends ReleaseCommand {
         @Option(names = "--yes", description = "Does not ask.")
         private boolean yes;
 
@@ -114,7 +103,7 @@ final class ReleaseCommandSet {
             name = "rollback",
             mixinStandardHelpOptions = true,
             description = "Rolls the release under way back in every cluster that it has changed.")
-    static final class Rollback extends Unchecked {
+    static final class Rollback extends ReleaseCommand {
         @Option(
                 names = "--release",
                 paramLabel = "ID",
@@ -137,7 +126,7 @@ final class ReleaseCommandSet {
             name = "abort",
             mixinStandardHelpOptions = true,
             description = "Stops a release as its onAbort says: rolled back, or left where it is.")
-    static final class Abort extends Unchecked {
+    static final class Abort extends ReleaseCommand {
         Abort() {
             super(Release.Command.ABORT);
         }

@@ -17,7 +17,6 @@ import io.jenkins.plugins.greyrelease.release.remote.RemoteCommand;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRun;
 import io.jenkins.plugins.greyrelease.step.release.RollbackArgs;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,15 +28,11 @@ final class ReleaseTakeover {
     private final ReleaseCommand command;
     private final LiveSession session;
     private final ReleasesUnderWay now;
-    private final PrintWriter out;
-    private final PrintWriter err;
 
     ReleaseTakeover(ReleaseCommand command, LiveSession session, ReleasesUnderWay now) {
         this.command = command;
         this.session = session;
         this.now = now;
-        this.out = command.spec().commandLine().getOut();
-        this.err = command.spec().commandLine().getErr();
     }
 
     int drive(RemoteCommand asking) throws InterruptedException {
@@ -56,7 +51,7 @@ final class ReleaseTakeover {
                 .filter(each -> !session.fleet().names().contains(each)
                         && !command.without().contains(each))
                 .toList();
-        if (!gone.isEmpty() && (!back || command.choosesClusters())) {
+        if (!gone.isEmpty() && (!back || command.clusters.chooses())) {
             // a cluster that is no longer in the fleet is left out of the rollback
             return refused(
                     asking,
@@ -75,11 +70,10 @@ final class ReleaseTakeover {
             // the release is not paused: there is nothing more to do than to continue it
             LiveSession.await(asking.withdraw());
         }
-        out.println("nobody drives " + release + ": this command does");
-        out.flush();
+        command.out().println("nobody drives " + release + ": this command does");
         BatchCheck after = new BatchCheck(command.check(), System.in, session.person());
         boolean stays = back || command.order() == Command.PAUSE;
-        LiveHost host = new LiveHost(session, begin(request.isPresent()), after, out) {
+        LiveHost host = new LiveHost(session, begin(request.isPresent()), after, command.out()) {
             @Override
             public void log(ReleaseEvent event) {
                 // the plan of the new version would look as if the release went on
@@ -94,15 +88,15 @@ final class ReleaseTakeover {
         }
         return new ReleaseDriver(
                         host,
-                        out,
-                        err,
+                        command.out(),
+                        command.err(),
                         ResumeHint.goOn(command.spec(), command.app().whole()))
                 .drive(new ReleaseDriver.Wanted(spec, IfBusy.REFUSE, back ? "rolled-back" : "released"), after.any());
     }
 
     private int refused(RemoteCommand asking, String why) throws InterruptedException {
         LiveSession.await(asking.withdraw());
-        err.println("grey: " + why);
+        command.err().println("grey: " + why);
         return ExitCodes.BAD_INPUT;
     }
 
@@ -132,14 +126,14 @@ final class ReleaseTakeover {
         ended.thenRun(() -> heard.complete(null));
         LiveSession.await(heard);
         try {
-            out.println(LiveSession.await(run.release().command(Command.PAUSE, session.person())));
+            command.out().println(LiveSession.await(run.release().command(Command.PAUSE, session.person())));
         } catch (CompletionException e) {
-            err.println("grey: " + Causes.words(e));
+            command.err().println("grey: " + Causes.words(e));
             return ExitCodes.BAD_INPUT;
         } finally {
             LiveSession.await(run.release().detach());
         }
-        out.flush();
+        command.out().flush();
         return ExitCodes.OK;
     }
 }

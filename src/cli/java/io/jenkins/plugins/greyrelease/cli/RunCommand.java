@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.cli;
 
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.CheckOptions;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
@@ -12,17 +13,12 @@ import io.jenkins.plugins.greyrelease.cli.pipeline.FileRun;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import io.jenkins.plugins.greyrelease.step.release.SavedRelease;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grey run}: a release for real, or a Jenkinsfile with all that it does. */
 @Command(
@@ -37,10 +33,7 @@ import picocli.CommandLine.Spec;
             "  grey run --context gd9-a --app shop/cart --earlier --batches rest",
             "  grey run Jenkinsfile --fleet fleet.yaml --param TAG=2.0 --skip junit,archiveArtifacts"
         })
-final class RunCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
+final class RunCommand extends BaseCommand {
 
     @Mixin
     private FileOptions file;
@@ -76,8 +69,7 @@ final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (file.given() && file.name().endsWith(".json")) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw usageError(
                     file.name() + " is no Jenkinsfile; a saved plan is carried out by: grey run --plan " + file.name());
         }
         file.verify();
@@ -86,17 +78,16 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private int pipeline() throws IOException {
-        PrintWriter err = spec.commandLine().getErr();
-        try (LiveSession session = LiveSession.open(clusters, err)) {
+        try (LiveSession session = LiveSession.open(clusters, err())) {
             TerminalRelease terminal = terminal();
-            if (!terminal.question(session, err::println)
+            if (!terminal.question(session, err()::println)
                     .confirmed(file.name(), session.fleet().names())) {
-                err.println("grey: nothing was changed");
+                err().println("grey: nothing was changed");
                 return ExitCodes.ABORTED;
             }
             return new FileRun(spec, file, session, check, terminal.page(session, file.name(), report)).run();
         } catch (InterruptedException e) {
-            err.println("grey: stopped before anything was changed");
+            err().println("grey: stopped before anything was changed");
             return ExitCodes.ABORTED;
         }
     }
@@ -106,8 +97,7 @@ final class RunCommand implements Callable<Integer> {
             return Optional.empty();
         }
         if (release.given()) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw usageError(
                     "--plan: the file has the app, the version and all that the release was planned with; leave out"
                             + " the other options of the release");
         }

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.cli;
 
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetReader;
@@ -15,7 +16,6 @@ import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpSite;
 import io.jenkins.plugins.greyrelease.simulator.serve.ServedFleet;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.BindException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -27,16 +27,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grey simulate}: simulated clusters that anything can talk to. */
 @Command(
@@ -51,14 +47,11 @@ import picocli.CommandLine.Spec;
             "  grey simulate fleet.yaml --app shop/cart --port 8001 --token secret",
             "  grey simulate fleet.yaml --app shop/cart --new-image '*/cart:2.0' --fault broken-image:never-ready"
         })
-final class SimulateCommand implements Callable<Integer> {
+final class SimulateCommand extends BaseCommand {
     /** How long the apps have been there when the command begins to serve; more than they need to come up. */
     private static final Duration AGE = Duration.ofMinutes(30);
 
     private static final int TOKEN_LENGTH = 32;
-
-    @Spec
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "FLEET", description = "fleet.yaml: the clusters.")
     private Path fleet;
@@ -141,9 +134,8 @@ final class SimulateCommand implements Callable<Integer> {
         TextFiles.mustBeWritable(kubeconfig);
         TextFiles.mustBeWritable(writes);
         FleetSpec clusters = FleetReader.read(fleet.toString(), TextFiles.read(fleet));
-        PrintWriter err = spec.commandLine().getErr();
         String secret = token == null ? new RandomIds().next(TOKEN_LENGTH) : token;
-        try (LiveScheduler live = new LiveScheduler(2, failure -> told(err, failure))) {
+        try (LiveScheduler live = new LiveScheduler(2, this::told)) {
             // whatever looks at the clusters counts ages by the clock of this machine
             VirtualTime time = new VirtualTime(live.now().minus(AGE));
             StandaloneClusters simulation = simulation(clusters, time);
@@ -155,8 +147,8 @@ final class SimulateCommand implements Callable<Integer> {
             // Also make up for the real time that the setup took.
             Duration behind = Duration.between(time.now(), live.now());
             time.advance(behind.isNegative() ? Duration.ZERO : behind);
-            simulation.remarks().forEach(err::println);
-            simulation.start(faults, newImages, err::println);
+            simulation.remarks().forEach(err()::println);
+            simulation.start(faults, newImages, err()::println);
             try (ServedFleet served = serve(simulation, time, live, new ServedFleet.Options(port, secret, pace))) {
                 for (HttpSite site : sites) {
                     serve(served, site);
@@ -190,7 +182,7 @@ final class SimulateCommand implements Callable<Integer> {
                 .filter(app -> !app.matches("[a-z0-9-]{1,63}/[a-z0-9.-]{1,63}"))
                 .forEach(app -> wrong.add("--app: '" + app + "' is not NAMESPACE/NAME"));
         if (!wrong.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), String.join("; ", wrong));
+            throw usageError(String.join("; ", wrong));
         }
     }
 
@@ -198,7 +190,7 @@ final class SimulateCommand implements Callable<Integer> {
         if (jenkinsfile == null) {
             return new StandaloneClusters(clusters, loaded("default"), apps, time, seed);
         }
-        String text = TextFiles.script(jenkinsfile, spec.commandLine().getErr());
+        String text = TextFiles.script(jenkinsfile, err());
         Discovery.Found found = LikelyAnswers.of(text, jenkinsfile.toString(), surroundings.of(jenkinsfile))
                 .found();
         Optional<Manifests> given = manifests.isEmpty() ? Optional.empty() : Optional.of(loaded(found.namespace()));
@@ -239,12 +231,7 @@ final class SimulateCommand implements Callable<Integer> {
             StandaloneClusters simulation, VirtualTime time, LiveScheduler live, ServedFleet.Options how)
             throws IOException {
         try {
-            return new ServedFleet(
-                    simulation.fleet().clusters(),
-                    time,
-                    live,
-                    how,
-                    failure -> told(spec.commandLine().getErr(), failure));
+            return new ServedFleet(simulation.fleet().clusters(), time, live, how, this::told);
         } catch (BindException e) {
             FileSystemException plain =
                     new FileSystemException("port " + how.port() + " cannot be had: " + e.getMessage());
@@ -254,18 +241,15 @@ final class SimulateCommand implements Callable<Integer> {
     }
 
     private void say(ServedFleet served, FleetSpec clusters) throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
         if (kubeconfig == null) {
-            out.print(served.kubeconfig());
+            out().print(served.kubeconfig());
         } else {
             write(served.kubeconfig());
-            clusters.clusters().forEach(each -> out.println(each.name() + "  " + served.url(each.name())));
-            out.println("kubeconfig: " + kubeconfig);
+            clusters.clusters().forEach(each -> out().println(each.name() + "  " + served.url(each.name())));
+            out().println("kubeconfig: " + kubeconfig);
         }
-        out.flush();
-        PrintWriter err = spec.commandLine().getErr();
-        err.println("serving until Ctrl-C");
-        err.flush();
+        out().flush();
+        err().println("serving until Ctrl-C");
     }
 
     /** It holds a token: nobody else is to read it. */
@@ -288,9 +272,9 @@ final class SimulateCommand implements Callable<Integer> {
         }
     }
 
-    private static void told(PrintWriter err, Throwable failure) {
-        err.println("grey: a mistake in the simulation: " + failure);
-        failure.printStackTrace(err);
-        err.flush();
+    private void told(Throwable failure) {
+        err().println("grey: a mistake in the simulation: " + failure);
+        failure.printStackTrace(err());
+        err().flush();
     }
 }

@@ -7,7 +7,6 @@ import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
 import io.jenkins.plugins.greyrelease.cli.live.StatusText;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.OneApp;
 import io.jenkins.plugins.greyrelease.cli.option.PlainOutput;
 import io.jenkins.plugins.greyrelease.cli.option.ResumeHint;
@@ -21,23 +20,19 @@ import io.jenkins.plugins.greyrelease.release.overview.FleetWatch;
 import io.jenkins.plugins.greyrelease.release.overview.OverviewJson;
 import io.jenkins.plugins.greyrelease.release.overview.ReleaseOverview;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code grey status}: releases under way, as the clusters themselves tell. */
 @Command(
@@ -51,7 +46,7 @@ import picocli.CommandLine.Spec;
             "  grey status --watch                  the same, until Ctrl-C",
             "  grey status --app shop/cart --json   one app, for a program"
         })
-final class StatusCommand implements Callable<Integer> {
+final class StatusCommand extends FleetCommand {
 
     /** Between two drawings. */
     private static final Duration EVERY = Duration.ofMillis(500);
@@ -60,12 +55,6 @@ final class StatusCommand implements Callable<Integer> {
 
     /** The Deployments that failovers have labelled, by cluster. With {@code --app}, they are not listed. */
     private volatile Asked<List<Deployment>> labelled = new Asked<>(Map.of(), Map.of());
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
 
     @Mixin
     private OneApp app;
@@ -79,7 +68,7 @@ final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Optional<AppKey> only = app.key();
-        try (LiveSession session = LiveSession.open(clusters, spec.commandLine().getErr());
+        try (LiveSession session = LiveSession.open(clusters, err());
                 FleetWatch fleet = new FleetWatch(session.fleet(), only, session.scheduler())) {
             CompletableFuture<Void> listed =
                     only.isEmpty() ? listFailovers(session) : CompletableFuture.completedFuture(null);
@@ -92,9 +81,8 @@ final class StatusCommand implements Callable<Integer> {
                 new Screen(session).show(fleet);
                 return ExitCodes.OK;
             }
-            PrintWriter out = spec.commandLine().getOut();
-            out.print(text(first, session.scheduler().now(), Consoles.size().columns()));
-            out.flush();
+            out().print(text(first, session.scheduler().now(), Consoles.size().columns()));
+            out().flush();
             return failovers(first).isUnfinished() || !labelled.errors().isEmpty() ? ExitCodes.OPEN : code(first);
         } catch (InterruptedException e) {
             // Ctrl-C is the normal end of --watch. Without it, 0 would claim that no release is in progress.
@@ -163,7 +151,6 @@ final class StatusCommand implements Callable<Integer> {
 
     /** Nothing is under way of an app that is not there either, but its name may be mistyped. */
     private int unknown(AppKey wanted, FleetWatch fleet, List<ClusterReading> clusters) throws InterruptedException {
-        PrintWriter err = spec.commandLine().getErr();
         List<String> silent = clusters.stream()
                 .filter(each -> each.silence().isPresent())
                 .map(each -> each.cluster() + ": "
@@ -171,10 +158,10 @@ final class StatusCommand implements Callable<Integer> {
                                 .map(silence -> silence.why().isEmpty() ? "no answer" : silence.why())
                                 .orElse(""))
                 .toList();
-        err.println("grey: no cluster" + (silent.isEmpty() ? "" : " that answers") + " has deployment " + wanted.words()
-                + SimilarApp.question(wanted, LiveSession.await(fleet.names())));
-        silent.forEach(line -> err.println("  " + line));
-        err.flush();
+        err().println("grey: no cluster" + (silent.isEmpty() ? "" : " that answers") + " has deployment "
+                + wanted.words() + SimilarApp.question(wanted, LiveSession.await(fleet.names())));
+        silent.forEach(line -> err().println("  " + line));
+        err().flush();
         return silent.isEmpty() ? ExitCodes.BAD_INPUT : ExitCodes.OPEN;
     }
 
@@ -182,7 +169,6 @@ final class StatusCommand implements Callable<Integer> {
     private final class Screen {
         private final LiveSession session;
         private final LinkedBlockingQueue<Boolean> ticks = new LinkedBlockingQueue<>();
-        private final PrintWriter out = spec.commandLine().getOut();
         private final boolean redraws = Consoles.attended() && !json && System.getenv("NO_COLOR") == null;
         private String last = "";
 
@@ -202,8 +188,8 @@ final class StatusCommand implements Callable<Integer> {
             Instant now = session.scheduler().now();
             if (redraws) {
                 Consoles.Size size = Consoles.size();
-                PlainOutput.steer(out, "\u001b[H\u001b[2J");
-                out.print(StatusText.fitting(
+                PlainOutput.steer(out(), "\u001b[H\u001b[2J");
+                out().print(StatusText.fitting(
                         clusters,
                         failoverLines(clusters),
                         now,
@@ -216,9 +202,9 @@ final class StatusCommand implements Callable<Integer> {
                     return;
                 }
                 last = said;
-                out.print(text(clusters, now, Consoles.size().columns()) + (json ? "" : "\n"));
+                out().print(text(clusters, now, Consoles.size().columns()) + (json ? "" : "\n"));
             }
-            out.flush();
+            out().flush();
         }
     }
 }

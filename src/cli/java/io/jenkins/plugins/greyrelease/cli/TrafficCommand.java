@@ -3,7 +3,6 @@ package io.jenkins.plugins.greyrelease.cli;
 import io.jenkins.plugins.greyrelease.cli.option.Connections;
 import io.jenkins.plugins.greyrelease.cli.option.CtrlC;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
@@ -13,7 +12,6 @@ import io.jenkins.plugins.greyrelease.runtime.AtomicFiles;
 import io.jenkins.plugins.greyrelease.runtime.RandomIds;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,16 +19,11 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code grey traffic}: rules for proxies outside Kubernetes, with the addresses of pods, until it is stopped. */
 @Command(
@@ -44,16 +37,10 @@ import picocli.CommandLine.Spec;
             "",
             "While the cluster does not answer, the last rules hold."
         })
-final class TrafficCommand implements Callable<Integer> {
+final class TrafficCommand extends FleetCommand {
     private static final int THREADS = 2;
     private static final Pattern MAP = Pattern.compile("(?<namespace>[a-z0-9-]{1,63})/(?<name>[a-z0-9.-]{1,253})");
     private static final Pattern ADDRESS = Pattern.compile("((?<host>[^/]+):)?(?<port>\\d{1,5})");
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
 
     @Parameters(paramLabel = "NAMESPACE/NAME", description = "The ConfigMap with the rules; see docs/traffic.md.")
     private String map;
@@ -73,27 +60,22 @@ final class TrafficCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Matcher which = MAP.matcher(map);
         if (!which.matches()) {
-            throw new ParameterException(spec.commandLine(), "'" + map + "' is not NAMESPACE/NAME of a ConfigMap");
+            throw usageError("'" + map + "' is not NAMESPACE/NAME of a ConfigMap");
         }
         if (serve == null && file == null) {
-            throw new ParameterException(
-                    spec.commandLine(), "say where the rules are to go: --serve PORT or --write FILE, or both");
+            throw usageError("say where the rules are to go: --serve PORT or --write FILE, or both");
         }
         Optional<InetSocketAddress> address = address();
         TextFiles.mustBeWritable(file);
         FleetSpec checked = clusters.spec();
         if (checked.clusters().size() != 1) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "proxies follow the rules of one cluster; choose it with --clusters or --context: "
-                            + String.join(
-                                    ", ",
-                                    checked.clusters().stream()
-                                            .map(each -> each.name())
-                                            .toList()));
+            throw usageError("proxies follow the rules of one cluster; choose it with --clusters or --context: "
+                    + String.join(
+                            ", ",
+                            checked.clusters().stream().map(each -> each.name()).toList()));
         }
-        PrintWriter err = spec.commandLine().getErr();
-        try (Connections connections = clusters.connect(checked, THREADS, failure -> err.println("grey: " + failure))) {
+        try (Connections connections =
+                clusters.connect(checked, THREADS, failure -> err().println("grey: " + failure))) {
             FleetMember member = connections.fleet().members().get(0);
             var place = new RulesFollower.Place(member.cluster(), which.group("namespace"), which.group("name"));
             follow(place, connections.scheduler(), address);
@@ -103,12 +85,10 @@ final class TrafficCommand implements Callable<Integer> {
 
     private void follow(RulesFollower.Place place, Scheduler scheduler, Optional<InetSocketAddress> address)
             throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
         try (CtrlC stop = new CtrlC();
                 RulesServer server = address.isPresent() ? new RulesServer(address.get(), scheduler) : null) {
             if (server != null) {
-                out.println("http://" + server.address().getAddress().getHostAddress() + ":"
+                out().println("http://" + server.address().getAddress().getHostAddress() + ":"
                         + server.address().getPort() + "/ has the rules of " + map);
             }
             RulesFollower follower = new RulesFollower(
@@ -122,12 +102,12 @@ final class TrafficCommand implements Callable<Integer> {
                         if (file != null) {
                             write(rules);
                         }
-                        out.println(map + " in " + place.cluster().name() + " has other rules, or other pods");
+                        out().println(map + " in " + place.cluster().name() + " has other rules, or other pods");
                     },
-                    trouble -> err.println(
-                            trouble.isEmpty()
-                                    ? "the rules are followed again"
-                                    : trouble + "; the last rules hold meanwhile"));
+                    trouble -> err().println(
+                                    trouble.isEmpty()
+                                            ? "the rules are followed again"
+                                            : trouble + "; the last rules hold meanwhile"));
             stop.await();
             follower.close();
         }
@@ -148,7 +128,7 @@ final class TrafficCommand implements Callable<Integer> {
         }
         Matcher address = ADDRESS.matcher(serve);
         if (!address.matches() || Integer.parseInt(address.group("port")) > 65535) {
-            throw new ParameterException(spec.commandLine(), "--serve: '" + serve + "' is not [ADDRESS:]PORT");
+            throw usageError("--serve: '" + serve + "' is not [ADDRESS:]PORT");
         }
         String host = address.group("host");
         return Optional.of(new InetSocketAddress(

@@ -12,7 +12,6 @@ import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRequest;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRun;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,25 +22,24 @@ record UndoCommand(ReleaseCommand command, String release) {
     /** @return the exit code; not 0 if there was nothing to undo, as for {@code grey rollback} without a release */
     int run() throws IOException {
         ReleaseRequest request = ReleaseRequest.of(StepCatalog.ROLLBACK, arguments());
-        PrintWriter out = command.spec().commandLine().getOut();
-        PrintWriter err = command.spec().commandLine().getErr();
-        try (LiveSession session = LiveSession.open(command.clusters(), err)) {
+        try (LiveSession session = LiveSession.open(command.clusters, command.err())) {
             LiveHost host = new LiveHost(
-                    session, session.rollouts(), new BatchCheck(command.check(), System.in, session.person()), out);
+                    session,
+                    session.rollouts(),
+                    new BatchCheck(command.check(), System.in, session.person()),
+                    command.out());
             ReleaseRun run = SimilarApp.await(session, command.app().key(), request.run(host, false));
             Optional<StepOutcome> unchanged = run.unchanged();
             if (unchanged.isPresent()) {
-                err.println("grey: " + unchanged.get().message());
+                command.err().println("grey: " + unchanged.get().message());
                 return unchanged.get().status() == StepOutcome.Status.OPEN ? ExitCodes.OPEN : ExitCodes.BAD_INPUT;
             }
             String resume = ResumeHint.resumeAlone(
                     command.spec(), command.app().whole(), run.spec().clusters());
-            return new ReleaseDriver(host, out, err, resume).drive(run, "released");
+            return new ReleaseDriver(host, command.out(), command.err(), resume).drive(run, "released");
         } catch (InterruptedException e) {
-            err.println("grey: stopped before anything was changed");
+            command.err().println("grey: stopped before anything was changed");
             return ExitCodes.ABORTED;
-        } finally {
-            err.flush();
         }
     }
 

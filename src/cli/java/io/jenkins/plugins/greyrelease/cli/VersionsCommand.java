@@ -5,7 +5,6 @@ import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.cli.live.SimilarApp;
 import io.jenkins.plugins.greyrelease.cli.option.Consoles;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
-import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.cli.option.OneApp;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
@@ -15,18 +14,14 @@ import io.jenkins.plugins.greyrelease.release.overview.FleetVersions.Version;
 import io.jenkins.plugins.greyrelease.release.overview.HistoryJson;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code grey versions}: what runs where. */
 @Command(
@@ -40,13 +35,7 @@ import picocli.CommandLine.Spec;
             "  grey versions shop/cart  one app",
             "  grey versions --drift    only those whose clusters run different versions"
         })
-final class VersionsCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private FleetOptions clusters;
+final class VersionsCommand extends FleetCommand {
 
     @Mixin
     private OneApp app;
@@ -59,16 +48,14 @@ final class VersionsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
-        try (LiveSession session = LiveSession.open(clusters, err)) {
+        try (LiveSession session = LiveSession.open(clusters, err())) {
             FleetVersions fleet = LiveSession.await(FleetVersions.of(session.fleet()));
             Optional<AppKey> only = app.key();
             Set<AppKey> known = fleet.apps().stream().map(AppVersions::key).collect(Collectors.toSet());
             if (only.isPresent() && !known.contains(only.get())) {
-                err.println("grey: no cluster" + (fleet.errors().isEmpty() ? "" : " that answers") + " has deployment "
-                        + only.get().words() + SimilarApp.question(only.get(), known));
-                fleet.errors().forEach((cluster, why) -> err.println("grey: " + cluster + " is missing: " + why));
+                err().println("grey: no cluster" + (fleet.errors().isEmpty() ? "" : " that answers")
+                        + " has deployment " + only.get().words() + SimilarApp.question(only.get(), known));
+                fleet.errors().forEach((cluster, why) -> err().println("grey: " + cluster + " is missing: " + why));
                 return fleet.errors().isEmpty() ? ExitCodes.BAD_INPUT : ExitCodes.OPEN;
             }
             List<AppVersions> apps = fleet.apps().stream()
@@ -76,23 +63,20 @@ final class VersionsCommand implements Callable<Integer> {
                     .filter(each -> !drift || each.drifts())
                     .toList();
             if (json) {
-                out.println(HistoryJson.of(apps, fleet));
+                out().println(HistoryJson.of(apps, fleet));
             } else {
                 List<List<String>> rows = apps.stream()
                         .flatMap(each -> rows(each, fleet).stream())
                         .toList();
-                out.print(TextTables.fitted(rows, Consoles.size().columns(), "      "));
+                out().print(TextTables.fitted(rows, Consoles.size().columns(), "      "));
                 if (only.isEmpty()) {
-                    out.println(summary(fleet));
+                    out().println(summary(fleet));
                 } else if (apps.isEmpty()) {
-                    out.println(only.get().words() + " is the same in "
+                    out().println(only.get().words() + " is the same in "
                             + (fleet.errors().isEmpty() ? "all clusters" : "the reachable clusters"));
                 }
             }
-            out.flush();
-            fleet.errors().forEach((cluster, why) -> err.println("grey: " + cluster + " is missing: " + why));
-            err.flush();
-            return fleet.errors().isEmpty() ? ExitCodes.OK : ExitCodes.OPEN;
+            return reportMissing(fleet.errors());
         } catch (InterruptedException e) {
             return ExitCodes.ABORTED;
         }

@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.rehearsal;
 
 import io.jenkins.plugins.greyrelease.image.Registries;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
-import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.picture.Mark;
 import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.rehearsal.invariants.Invariants;
@@ -11,6 +10,7 @@ import io.jenkins.plugins.greyrelease.release.BatchReport;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
+import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.Releases;
 import io.jenkins.plugins.greyrelease.simulator.SeededIds;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;
@@ -88,9 +88,7 @@ final class RandomRun implements ReleaseHooks {
     void begin() {
         life = new ControllerProcess();
         ControllerProcess mine = life;
-        List<FleetMember> members = context.fleet().clusters().stream()
-                .map(c -> new FleetMember(c.member().spec(), mine.cluster(c.port())))
-                .toList();
+        Fleet reached = mine.fleet(context.fleet().fleet());
         RandomRelease.Death death = deaths.poll();
         if (death != null) {
             life.dieAt(death.writes() ? Fault.WRITES : Fault.ANY, death.call(), death.moment());
@@ -100,7 +98,7 @@ final class RandomRun implements ReleaseHooks {
             });
         }
         Releases releases = engine.create(
-                new Fleet(members),
+                reached,
                 Registries.NONE,
                 mine.scheduler(time),
                 new SeededIds(context.random().split()));

@@ -2,7 +2,6 @@ package io.jenkins.plugins.greyrelease.cli.bench;
 
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
-import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
 import io.jenkins.plugins.greyrelease.rehearsal.StandaloneClusters;
@@ -16,7 +15,6 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases;
 import io.jenkins.plugins.greyrelease.release.fleet.ReleaseEngine;
 import io.jenkins.plugins.greyrelease.simulator.SeededIds;
-import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import io.jenkins.plugins.greyrelease.simulator.fault.ControllerProcess;
 import io.jenkins.plugins.greyrelease.simulator.fault.PortCall;
@@ -110,12 +108,8 @@ public record ApiCallCount(List<Counted> calls, Duration waited) {
         Run(StandaloneClusters simulation, VirtualTime time, Duration check) {
             this.time = time;
             this.check = check;
-            List<FleetMember> members = simulation.fleet().clusters().stream()
-                    .map(SimulatedCluster::member)
-                    .map(member -> new FleetMember(member.spec(), life.cluster(member.cluster())))
-                    .toList();
-            releases = new ReleaseEngine(
-                    () -> new Fleet(members), time, new SeededIds(new SplittableRandom(1)), "grey-bench");
+            Fleet reached = life.fleet(simulation.fleet().fleet());
+            releases = new ReleaseEngine(() -> reached, time, new SeededIds(new SplittableRandom(1)), "grey-bench");
         }
 
         ApiCallCount release(ReleaseSpec spec) {

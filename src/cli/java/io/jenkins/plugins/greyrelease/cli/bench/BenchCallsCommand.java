@@ -1,12 +1,12 @@
 package io.jenkins.plugins.greyrelease.cli.bench;
 
 import io.jenkins.plugins.greyrelease.cli.bench.ApiCallCount.Counted;
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,14 +14,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code grey bench calls}: what one release asks of the API servers. */
 @Command(
@@ -31,11 +28,8 @@ import picocli.CommandLine.Spec;
             "Counts every call that one release of ten pods makes, on simulated clusters in virtual time, by cluster"
                     + " and batch; what is asked while an approval is waited for is counted by itself."
         })
-final class BenchCallsCommand implements Callable<Integer> {
+final class BenchCallsCommand extends BaseCommand {
     private static final String APP = "cart";
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--count", paramLabel = "N", defaultValue = "1", description = "Clusters (default: 1).")
     private int count;
@@ -63,22 +57,20 @@ final class BenchCallsCommand implements Callable<Integer> {
                 IntStream.rangeClosed(1, count).mapToObj(i -> "cluster-" + i).toList();
         ApiCallCount use =
                 ApiCallCount.measure(FleetSpec.simulated(names), release(names), Duration.ofMinutes(minutes));
-        PrintWriter out = spec.commandLine().getOut();
-        out.print(table(use, names));
-        out.println();
-        out.print(kinds(use));
-        out.println();
-        out.printf(
-                Locale.ROOT,
-                "While %d minutes of approvals were waited for: %.1f reads and %.1f lease renewals a minute, %d"
-                        + " changes.%n",
-                use.waited().toMinutes(),
-                perMinute(use, each -> each.waiting() && !each.call().write()),
-                perMinute(use, each -> each.waiting() && each.lease()),
-                use.calls().stream()
-                        .filter(each -> each.waiting() && each.change())
-                        .count());
-        out.flush();
+        out().print(table(use, names));
+        out().println();
+        out().print(kinds(use));
+        out().println();
+        out().printf(
+                        Locale.ROOT,
+                        "While %d minutes of approvals were waited for: %.1f reads and %.1f lease renewals a minute, %d"
+                                + " changes.%n",
+                        use.waited().toMinutes(),
+                        perMinute(use, each -> each.waiting() && !each.call().write()),
+                        perMinute(use, each -> each.waiting() && each.lease()),
+                        use.calls().stream()
+                                .filter(each -> each.waiting() && each.change())
+                                .count());
         return ExitCodes.OK;
     }
 

@@ -1,20 +1,16 @@
 package io.jenkins.plugins.greyrelease.cli.bench;
 
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.disruption.round.RoundPlan;
 import io.jenkins.plugins.greyrelease.disruption.round.RoundPlanner;
 import io.jenkins.plugins.greyrelease.disruption.round.RoundTask;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grey bench drain}: how near the rounds of a drain come to the fewest there can be. */
 @Command(
@@ -22,10 +18,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Plans the drain of drawn clusters, all nodes of each: how many rounds, how few it could be at"
                 + " best (the bound counts budgets, racks and room), and how long planning took.")
-final class BenchDrainCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec;
+final class BenchDrainCommand extends BaseCommand {
 
     @Option(
             names = "--nodes",
@@ -67,34 +60,32 @@ final class BenchDrainCommand implements Callable<Integer> {
     public Integer call() {
         boolean positive = nodes > 0 && racks > 0 && apps >= 0 && percent > 0 && percent <= 100;
         if (!positive || maxParallel.stream().anyMatch(each -> each < 1)) {
-            throw new ParameterException(
-                    spec.commandLine(), "numbers must be at least 1, and --budget a percentage from 1 to 100");
+            throw usageError("numbers must be at least 1, and --budget a percentage from 1 to 100");
         }
-        PrintWriter out = spec.commandLine().getOut();
-        out.printf(Locale.ROOT, "%d nodes in %d racks, %d apps, budgets of %d %%%n", nodes, racks, apps, percent);
-        out.println("seed  max-parallel   pods  rounds  bound  ratio     ms");
+        out().printf(Locale.ROOT, "%d nodes in %d racks, %d apps, budgets of %d %%%n", nodes, racks, apps, percent);
+        out().println("seed  max-parallel   pods  rounds  bound  ratio     ms");
         try (LiveScheduler clock = new LiveScheduler(1, failure -> {})) {
             for (long seed : seeds) {
-                maxParallel.forEach(parallel -> measure(out, clock, seed, parallel));
+                maxParallel.forEach(parallel -> measure(clock, seed, parallel));
             }
         }
         return ExitCodes.OK;
     }
 
-    private void measure(PrintWriter out, LiveScheduler clock, long seed, int parallel) {
+    private void measure(LiveScheduler clock, long seed, int parallel) {
         RoundTask task = new RandomRoundTask(nodes, racks, apps, percent, parallel).draw(seed);
         Duration begun = clock.elapsed();
         RoundPlan plan = RoundPlanner.plan(task);
         long millis = clock.elapsed().minus(begun).toMillis();
-        out.printf(
-                Locale.ROOT,
-                "%4d  %12d  %5d  %6d  %5d  %5.2f  %5d%n",
-                seed,
-                parallel,
-                task.tenants().size(),
-                plan.rounds().size(),
-                plan.bound(),
-                plan.ratio(),
-                millis);
+        out().printf(
+                        Locale.ROOT,
+                        "%4d  %12d  %5d  %6d  %5d  %5.2f  %5d%n",
+                        seed,
+                        parallel,
+                        task.tenants().size(),
+                        plan.rounds().size(),
+                        plan.bound(),
+                        plan.ratio(),
+                        millis);
     }
 }

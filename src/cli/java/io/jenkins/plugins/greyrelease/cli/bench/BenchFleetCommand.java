@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.cli.bench;
 
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.plan.BatchSize;
@@ -8,21 +9,16 @@ import io.jenkins.plugins.greyrelease.plan.PlanRequest;
 import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
 import io.jenkins.plugins.greyrelease.plan.Wave;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grey bench fleet}: many releases over many clusters. */
 @Command(
@@ -38,14 +34,11 @@ import picocli.CommandLine.Spec;
             "  grey bench fleet",
             "  grey bench fleet --apps 100 --hours 24"
         })
-final class BenchFleetCommand implements Callable<Integer> {
+final class BenchFleetCommand extends BaseCommand {
     /** Of the releases that wait, each hour. */
     private static final int APPROVED = 25;
 
     private static final String NONE = "";
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--clusters", defaultValue = "100", description = "Default: ${DEFAULT-VALUE}.")
     private int clusters;
@@ -95,12 +88,10 @@ final class BenchFleetCommand implements Callable<Integer> {
     public Integer call() {
         if (Stream.of(clusters, pods, waiting, deployments).anyMatch(each -> each < 1)
                 || Stream.of(apps, restarted, hours).anyMatch(each -> each < 0)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--apps, --restarted and --hours: at least 0; all other numbers: at least 1");
+            throw usageError("--apps, --restarted and --hours: at least 0; all other numbers: at least 1");
         }
         if (hours > 0 && waiting + approved() * hours > deployments) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw usageError(
                     "--deployments: at least " + (waiting + approved() * hours) + " for so many --waiting and --hours");
         }
         List<Integer> sizes = sizes("--waves", waves, clusters);
@@ -118,9 +109,8 @@ final class BenchFleetCommand implements Callable<Integer> {
         if (hours > 0) {
             waiting();
         }
-        PrintWriter out = spec.commandLine().getOut();
-        out.print(TextTables.aligned(rows));
-        out.flush();
+        out().print(TextTables.aligned(rows));
+        out().flush();
         return ExitCodes.OK;
     }
 
@@ -134,10 +124,9 @@ final class BenchFleetCommand implements Callable<Integer> {
                     .map(Wave::size)
                     .toList();
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), option + ": " + e.getMessage());
+            throw usageError(option + ": " + e.getMessage());
         } catch (BadArgumentsException e) {
-            throw new ParameterException(
-                    spec.commandLine(), option + ": " + given + " does not cover all " + total + "; end with 'rest'");
+            throw usageError(option + ": " + given + " does not cover all " + total + "; end with 'rest'");
         }
     }
 
@@ -201,8 +190,7 @@ final class BenchFleetCommand implements Callable<Integer> {
     }
 
     private void progress(String what) {
-        spec.commandLine().getErr().println("measures " + what + " ...");
-        spec.commandLine().getErr().flush();
+        err().println("measures " + what + " ...");
     }
 
     private static String seconds(Duration time) {

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.cli.bench;
 import io.jenkins.plugins.greyrelease.cli.bench.LoadTrial.Look;
 import io.jenkins.plugins.greyrelease.cli.bench.LoadTrial.Result;
 import io.jenkins.plugins.greyrelease.cli.bench.LoadTrial.Scaler;
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.TextFiles;
 import io.jenkins.plugins.greyrelease.hpa.ScalingRules;
@@ -16,12 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grey bench hpa}: one load, and what three autoscalers make of it. */
 @Command(
@@ -33,11 +30,8 @@ import picocli.CommandLine.Spec;
             "",
             "Each pod is to use 60 millicores. Too few: the pods that serve have more than a tenth over that to do."
         })
-final class BenchHpaCommand implements Callable<Integer> {
+final class BenchHpaCommand extends BaseCommand {
     private static final int LONGEST_HOURS = 48;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(
             names = "--load",
@@ -78,7 +72,7 @@ final class BenchHpaCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (min < 1 || max < min || every < 1) {
-            throw new ParameterException(spec.commandLine(), "wanted are 1 <= --min <= --max, and --every from 1");
+            throw usageError("wanted are 1 <= --min <= --max, and --every from 1");
         }
         LoadTrace trace = trace();
         ScalingRules rules = ScalingRules.within(min, max);
@@ -86,7 +80,7 @@ final class BenchHpaCommand implements Callable<Integer> {
                 LoadTrial.run(Scaler.STOCK, rules, trace, seed),
                 LoadTrial.run(Scaler.POLICY, rules, trace, seed),
                 LoadTrial.run(Scaler.GREY, rules, trace, seed));
-        print(spec.commandLine().getOut(), results);
+        print(out(), results);
         return ExitCodes.OK;
     }
 
@@ -97,12 +91,11 @@ final class BenchHpaCommand implements Callable<Integer> {
         Map<String, LoadTrace> apps =
                 LoadFile.read(load.toString(), TextFiles.read(load)).apps();
         if (apps.size() != 1) {
-            throw new ParameterException(
-                    spec.commandLine(), load + ": has the load of " + apps.keySet() + "; one app is wanted here");
+            throw usageError(load + ": has the load of " + apps.keySet() + "; one app is wanted here");
         }
         LoadTrace trace = apps.values().iterator().next();
         if (trace.length().compareTo(Duration.ofHours(LONGEST_HOURS)) > 0) {
-            throw new ParameterException(spec.commandLine(), load + ": is longer than " + LONGEST_HOURS + " hours");
+            throw usageError(load + ": is longer than " + LONGEST_HOURS + " hours");
         }
         return trace;
     }

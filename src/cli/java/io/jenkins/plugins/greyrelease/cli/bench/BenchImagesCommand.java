@@ -4,6 +4,7 @@ import io.jenkins.plugins.greyrelease.cli.bench.BenchCpuTime.Part;
 import io.jenkins.plugins.greyrelease.cli.bench.CopyBench.LinkCount;
 import io.jenkins.plugins.greyrelease.cli.bench.CopyBench.Round;
 import io.jenkins.plugins.greyrelease.cli.bench.CopyBench.Spent;
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
 import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
@@ -13,12 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grey bench images}: what copying an image to every data centre costs. */
 @Command(
@@ -31,11 +28,8 @@ import picocli.CommandLine.Spec;
             "The registries are stand-ins in this process, reached over loopback; so is the plain connection that the"
                     + " speed is compared with. What they use of the cores is told apart from what copying does."
         })
-final class BenchImagesCommand implements Callable<Integer> {
+final class BenchImagesCommand extends BaseCommand {
     private static final double MEGA = 1e6;
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(
             names = "--size",
@@ -61,33 +55,28 @@ final class BenchImagesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (megabytes < 1 || megabytes > 500 || layers < 1 || layers > 100 || parallel < 1) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "wanted are --size from 1 to 500, --layers from 1 to 100 and --parallel from 1");
+            throw usageError("wanted are --size from 1 to 500, --layers from 1 to 100 and --parallel from 1");
         }
-        PrintWriter out = spec.commandLine().getOut();
-        try (LiveScheduler scheduler = new LiveScheduler(
-                        2, failure -> spec.commandLine().getErr().println("grey: " + failure));
+        try (LiveScheduler scheduler = new LiveScheduler(2, failure -> err().println("grey: " + failure));
                 CopyBench bench = new CopyBench(scheduler, megabytes, layers)) {
-            out.printf(
-                    Locale.ROOT,
-                    "An image of %s MB, %d blobs, from test to %s%n%n",
-                    mega(bench.size()),
-                    bench.blobs(),
-                    String.join(", ", CopyBench.DESTINATIONS));
+            out().printf(
+                            Locale.ROOT,
+                            "An image of %s MB, %d blobs, from test to %s%n%n",
+                            mega(bench.size()),
+                            bench.blobs(),
+                            String.join(", ", CopyBench.DESTINATIONS));
             bench.warmUp(parallel);
             Round first = bench.copy(parallel);
             Round second = bench.copy(parallel);
-            out.print(table(first, second, bench.blobs()));
-            out.println();
-            speed(out, bench, first, second);
+            out().print(table(first, second, bench.blobs()));
+            out().println();
+            speed(out(), bench, first, second);
             boolean good = first.links().stream().allMatch(link -> link.once() == bench.blobs())
                     && second.links().stream().allMatch(link -> link.bytes() == 0);
-            out.println(
-                    good
-                            ? "Every blob went once over each link; the second run cost no bytes of blobs."
-                            : "NOT every blob went once over each link, or the second run cost bytes of blobs.");
-            out.flush();
+            out().println(
+                            good
+                                    ? "Every blob went once over each link; the second run cost no bytes of blobs."
+                                    : "NOT every blob went once over each link, or the second run cost bytes of blobs.");
             return good ? ExitCodes.OK : ExitCodes.FAILED;
         }
     }

@@ -1,21 +1,17 @@
 package io.jenkins.plugins.greyrelease.cli.bench;
 
 import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
 import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
 import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
 import io.jenkins.plugins.greyrelease.plan.TextTables;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code grey bench release}: how much longer a release takes than its pods, beside a plain rolling update. */
 @Command(
@@ -30,14 +26,11 @@ import picocli.CommandLine.Spec;
             "  grey bench release",
             "  grey bench release --context test --namespace bench --image registry.k8s.io/pause:3.9,registry.k8s.io/pause:3.10"
         })
-final class BenchReleaseCommand implements Callable<Integer> {
+final class BenchReleaseCommand extends BaseCommand {
     private static final String SIMULATED = "simulated";
     private static final String RELEASE = "release";
     private static final String BARE = "bare writes";
     private static final String ROLLING_UPDATE = "rolling update";
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private FleetOptions clusters;
@@ -77,9 +70,7 @@ final class BenchReleaseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (images.size() != 2 || images.get(0).equals(images.get(1)) || pods < 1 || times < 1 || apps < 0) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--image: give two different images; --pods and --times: at least 1; --apps: at least 0");
+            throw usageError("--image: give two different images; --pods and --times: at least 1; --apps: at least 0");
         }
         engine(SIMULATED, BenchGround.simulated(List.of(SIMULATED)));
         if (clusters.named()) {
@@ -87,34 +78,30 @@ final class BenchReleaseCommand implements Callable<Integer> {
         } else {
             served();
         }
-        PrintWriter out = spec.commandLine().getOut();
-        out.print(TextTables.aligned(figures.table()));
-        out.flush();
+        out().print(TextTables.aligned(figures.table()));
+        out().flush();
         return ExitCodes.OK;
     }
 
     /** Commands need a cluster behind HTTP, and the machine's own time. */
     private void served() throws IOException {
-        PrintWriter err = spec.commandLine().getErr();
-        try (LoopbackClusters loopback = new LoopbackClusters(
-                List.of(SIMULATED),
-                List.of(),
-                1,
-                failure -> err.println("grey: a mistake in the simulation: " + failure))) {
+        try (LoopbackClusters loopback =
+                new LoopbackClusters(List.of(SIMULATED), List.of(), 1, failure -> err().println(
+                                "grey: a mistake in the simulation: " + failure))) {
             List<String> where = List.of(
                     "--context",
                     SIMULATED,
                     "--kubeconfig",
                     loopback.kubeconfig().toString());
             Where options = CommandLine.populateCommand(new Where(), where.toArray(String[]::new));
-            try (LiveSession session = LiveSession.open(options.clusters, err)) {
+            try (LiveSession session = LiveSession.open(options.clusters, err())) {
                 commands(SIMULATED, live(session), where);
             }
         }
     }
 
     private void real() throws IOException {
-        try (LiveSession session = LiveSession.open(clusters, spec.commandLine().getErr())) {
+        try (LiveSession session = LiveSession.open(clusters, err())) {
             BenchGround ground = live(session);
             String name = ground.cluster().name();
             // not measured: the first releases of a process compile its code, which a Jenkins has done long ago

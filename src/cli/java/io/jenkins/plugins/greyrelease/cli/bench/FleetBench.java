@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.fleet.ClusterSpec;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
-import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
 import io.jenkins.plugins.greyrelease.release.ReleaseResult;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
@@ -132,9 +131,7 @@ final class FleetBench {
             mostWatches = Math.max(mostWatches, process.watches());
         });
         process = mine;
-        Fleet reached = new Fleet(fleet.fleet().members().stream()
-                .map(member -> new FleetMember(member.spec(), mine.cluster(member.cluster())))
-                .toList());
+        Fleet reached = mine.fleet(fleet.fleet());
         engine = new ReleaseEngine(() -> reached, mine.scheduler(time), ids, "grey-bench")
                 .provenBy(new Proof("process-" + ++started));
     }

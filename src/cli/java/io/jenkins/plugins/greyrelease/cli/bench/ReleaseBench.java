@@ -3,7 +3,6 @@ package io.jenkins.plugins.greyrelease.cli.bench;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
-import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.plan.Plan;
 import io.jenkins.plugins.greyrelease.plan.PlanRequest;
 import io.jenkins.plugins.greyrelease.release.Release;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Measures releases beside plain rolling updates of equal apps, by an engine in this process. */
 final class ReleaseBench {
@@ -99,17 +99,12 @@ final class ReleaseBench {
         return many(count, pods, names -> apps.roll(ground.cluster(), names, setting.newImage()));
     }
 
-    /** Does something to one app. */
-    private interface Change<T> {
-        void of(T app);
-    }
-
-    private Times measured(int pods, Change<String> change, ControllerProcess process) {
+    private Times measured(int pods, Consumer<String> change, ControllerProcess process) {
         List<String> names = apps.create(1, pods);
         try (PodStarts starts =
                 ground.await(PodStarts.of(ground.cluster(), setting.namespace(), names.get(0), ground.scheduler()))) {
             Duration from = ground.scheduler().elapsed();
-            change.of(names.get(0));
+            change.accept(names.get(0));
             Duration whole = ground.scheduler().elapsed().minus(from);
             Duration first = ground.await(starts.first());
             Duration noOld = ground.await(starts.noOld());
@@ -130,11 +125,11 @@ final class ReleaseBench {
         }
     }
 
-    private Duration many(int count, int pods, Change<List<String>> change) {
+    private Duration many(int count, int pods, Consumer<List<String>> change) {
         List<String> names = apps.create(count, pods);
         try {
             Duration from = ground.scheduler().elapsed();
-            change.of(names);
+            change.accept(names);
             return ground.scheduler().elapsed().minus(from);
         } finally {
             apps.delete(names);
@@ -142,8 +137,7 @@ final class ReleaseBench {
     }
 
     private void released(ControllerProcess process, List<String> names, String batches) {
-        FleetMember member = ground.first();
-        Fleet counted = new Fleet(List.of(new FleetMember(member.spec(), process.cluster(member.cluster()))));
+        Fleet counted = process.fleet(new Fleet(List.of(ground.first())));
         ReleaseEngine engine = new ReleaseEngine(() -> counted, ground.scheduler(), ground.ids(), "grey-bench");
         List<Release> all = names.stream()
                 .map(name -> engine.start(spec(name, batches), new UncheckedBatches(), Releases.IfBusy.REFUSE))

@@ -9,6 +9,8 @@ import io.jenkins.plugins.greyrelease.kube.LogListener;
 import io.jenkins.plugins.greyrelease.kube.LogSource;
 import io.jenkins.plugins.greyrelease.kube.Watch;
 import io.jenkins.plugins.greyrelease.kube.WatchListener;
+import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
+import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler.Timer;
 import io.jenkins.plugins.greyrelease.step.StepSpec.Type;
@@ -120,6 +122,13 @@ public final class ControllerProcess {
     /** The cluster as the process reaches it. */
     public Cluster cluster(Cluster inner) {
         return new Reached(inner);
+    }
+
+    /** The fleet as this process reaches it. */
+    public Fleet fleet(Fleet inner) {
+        return new Fleet(inner.members().stream()
+                .map(member -> new FleetMember(member.spec(), cluster(member.cluster())))
+                .toList());
     }
 
     /** The scheduler as the process has it. */

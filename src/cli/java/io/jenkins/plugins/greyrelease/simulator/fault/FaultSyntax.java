@@ -73,11 +73,9 @@ public final class FaultSyntax {
         for (RegistryFault trouble : RegistryFault.values()) {
             READERS.put(trouble.written(), (value, when) -> FaultValues.registry(trouble, value, when));
         }
-        READERS.put("jira", (value, when) -> FaultValues.elsewhere("jira", value, when));
-        READERS.put("metrics", (value, when) -> FaultValues.elsewhere("metrics", value, when));
-        READERS.put("gitlab", (value, when) -> FaultValues.elsewhere("gitlab", value, when));
-        READERS.put("notify", (value, when) -> FaultValues.elsewhere("notify", value, when));
-        READERS.put("sonar", (value, when) -> FaultValues.elsewhere("sonar", value, when));
+        for (String system : List.of("jira", "metrics", "gitlab", "notify", "sonar")) {
+            READERS.put(system, (value, when) -> FaultValues.elsewhere(system, value, when));
+        }
     }
 
     private FaultSyntax() {}

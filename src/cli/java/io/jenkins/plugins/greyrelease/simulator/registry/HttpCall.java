@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLDecoder;
+import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,6 +30,13 @@ public record HttpCall(String client, String method, URI uri, Map<String, String
         Map<String, String> sorted = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         sorted.putAll(headers);
         headers = sorted;
+    }
+
+    /** The call that arrives when {@code client} sends this request. Of a repeated header, the first value counts. */
+    public static HttpCall of(String client, HttpRequest request, byte[] body) {
+        Map<String, String> headers = new TreeMap<>();
+        request.headers().map().forEach((header, values) -> headers.put(header, values.get(0)));
+        return new HttpCall(client, request.method(), request.uri(), headers, body);
     }
 
     /** A header's first value. */

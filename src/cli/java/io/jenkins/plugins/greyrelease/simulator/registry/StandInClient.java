@@ -9,9 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpTimeoutException;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -57,7 +55,7 @@ final class StandInClient extends AsyncClient {
             return;
         }
         Speed speed = net.speed(new Link(name, registry.get().name()));
-        HttpCall call = new HttpCall(name, request.method(), request.uri(), headers(request), body);
+        HttpCall call = HttpCall.of(name, request, body);
         net.scheduler().after(speed.of(body.length).plus(speed.delay()), () -> {
             if (answer.isDone()) {
                 return;
@@ -72,12 +70,6 @@ final class StandInClient extends AsyncClient {
                 new ReceivedBody<T>(request, reply, net.scheduler(), speed).answer(handler, answer);
             }
         });
-    }
-
-    private static Map<String, String> headers(HttpRequest request) {
-        Map<String, String> headers = new TreeMap<>();
-        request.headers().map().forEach((header, values) -> headers.put(header, values.get(0)));
-        return headers;
     }
 
     /** Waiting would stop the simulation's only thread. */

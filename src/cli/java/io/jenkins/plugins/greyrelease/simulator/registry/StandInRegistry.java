@@ -66,10 +66,8 @@ public final class StandInRegistry {
     }
 
     /** Lets it answer as another kind of registry. */
-    public StandInRegistry as(Manner kind) {
-        synchronized (this) {
-            manner = kind;
-        }
+    public synchronized StandInRegistry as(Manner kind) {
+        manner = kind;
         return this;
     }
 
@@ -79,26 +77,20 @@ public final class StandInRegistry {
     }
 
     /** Lets somebody in. */
-    public StandInRegistry with(RegistryAccount account) {
-        synchronized (this) {
-            guard.add(account);
-        }
+    public synchronized StandInRegistry with(RegistryAccount account) {
+        guard.add(account);
         return this;
     }
 
     /** Lets everybody do everything, without a login. */
-    public StandInRegistry open() {
-        synchronized (this) {
-            guard.open();
-        }
+    public synchronized StandInRegistry open() {
+        guard.open();
         return this;
     }
 
     /** All tokens that were given out are good for nothing any more. */
-    public void forgetTokens() {
-        synchronized (this) {
-            guard.forgetTokens();
-        }
+    public synchronized void forgetTokens() {
+        guard.forgetTokens();
     }
 
     /** Puts an image there, all its parts, without any traffic; the tag is moved if it was elsewhere. */
@@ -110,16 +102,14 @@ public final class StandInRegistry {
     }
 
     /** As above, without a tag. */
-    public void put(String repository, SampleImage image) {
-        synchronized (this) {
-            Repository to = repository(repository);
-            image.blobs().forEach(blob -> {
-                String digest = ContentDigests.digest(blob);
-                net.contents().keep(digest, () -> blob);
-                to.blobs.add(digest);
-            });
-            image.manifests().forEach(m -> to.manifests.put(ContentDigests.digest(m.content()), m.stored()));
-        }
+    public synchronized void put(String repository, SampleImage image) {
+        Repository to = repository(repository);
+        image.blobs().forEach(blob -> {
+            String digest = ContentDigests.digest(blob);
+            net.contents().keep(digest, () -> blob);
+            to.blobs.add(digest);
+        });
+        image.manifests().forEach(m -> to.manifests.put(ContentDigests.digest(m.content()), m.stored()));
     }
 
     /** Says that it has an image of this digest, whose content nobody knows: who reads it gets another one's. */
@@ -135,36 +125,26 @@ public final class StandInRegistry {
     }
 
     /** Digest of a tag or digest that is there. */
-    public Optional<String> digest(String repository, String reference) {
-        synchronized (this) {
-            return find(repository).flatMap(r -> r.manifest(reference)).map(Manifest::digest);
-        }
+    public synchronized Optional<String> digest(String repository, String reference) {
+        return find(repository).flatMap(r -> r.manifest(reference)).map(Manifest::digest);
     }
 
     /** Digests of all blobs of a repository. */
-    public Set<String> blobs(String repository) {
-        synchronized (this) {
-            return find(repository)
-                    .<Set<String>>map(r -> new TreeSet<>(r.blobs))
-                    .orElse(Set.of());
-        }
+    public synchronized Set<String> blobs(String repository) {
+        return find(repository).<Set<String>>map(r -> new TreeSet<>(r.blobs)).orElse(Set.of());
     }
 
     /** Takes an image away: its manifest, and tags on it. */
-    public void remove(String repository, String reference) {
-        synchronized (this) {
-            find(repository).flatMap(r -> r.manifest(reference)).ifPresent(m -> {
-                repository(repository).manifests.remove(m.digest());
-                repository(repository).tags.values().removeIf(m.digest()::equals);
-            });
-        }
+    public synchronized void remove(String repository, String reference) {
+        find(repository).flatMap(r -> r.manifest(reference)).ifPresent(m -> {
+            repository(repository).manifests.remove(m.digest());
+            repository(repository).tags.values().removeIf(m.digest()::equals);
+        });
     }
 
     /** Loses the bytes of a blob, as a broken disk does; manifests that refer to it stay. */
-    public void lose(String repository, String blob) {
-        synchronized (this) {
-            repository(repository).blobs.remove(blob);
-        }
+    public synchronized void lose(String repository, String blob) {
+        repository(repository).blobs.remove(blob);
     }
 
     /**
@@ -182,11 +162,9 @@ public final class StandInRegistry {
     }
 
     /** Answers a request. */
-    public HttpReply handle(HttpCall call) {
-        synchronized (this) {
-            traffic().request(call.client(), name);
-            return faults.instead(call).orElseGet(() -> manner.answer(call, () -> answer(call)));
-        }
+    public synchronized HttpReply handle(HttpCall call) {
+        traffic().request(call.client(), name);
+        return faults.instead(call).orElseGet(() -> manner.answer(call, () -> answer(call)));
     }
 
     private HttpReply answer(HttpCall call) {

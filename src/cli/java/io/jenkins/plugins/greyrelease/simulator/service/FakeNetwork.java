@@ -63,7 +63,7 @@ public final class FakeNetwork extends AsyncClient {
                 answer.completeExceptionally(failure);
                 return;
             }
-            HttpCall call = new HttpCall("", request.method(), request.uri(), headers(request), body);
+            HttpCall call = HttpCall.of("", request, body);
             scheduler.after(SPEED.delay(), () -> {
                 HttpReply reply = site.apply(call);
                 if (reply.status() == 0) {
@@ -74,11 +74,5 @@ public final class FakeNetwork extends AsyncClient {
             });
         });
         return answer;
-    }
-
-    private static Map<String, String> headers(HttpRequest request) {
-        Map<String, String> headers = new TreeMap<>();
-        request.headers().map().forEach((header, values) -> headers.put(header, values.get(0)));
-        return headers;
     }
 }

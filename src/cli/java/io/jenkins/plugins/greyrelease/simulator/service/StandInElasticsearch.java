@@ -7,8 +7,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -31,11 +29,7 @@ final class StandInElasticsearch {
 
     /** Answers a call. */
     HttpReply handle(HttpCall call) {
-        try {
-            return call.path().endsWith("/_field_caps") ? fields(call) : search(Json.readTree(call.body()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return call.path().endsWith("/_field_caps") ? fields(call) : search(call.json());
     }
 
     /** The index has every field that a query may count by. */

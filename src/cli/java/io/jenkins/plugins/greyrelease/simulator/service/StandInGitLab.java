@@ -34,7 +34,6 @@ public final class StandInGitLab {
     private Optional<String> token = Optional.empty();
     private boolean obliging;
     private boolean down;
-    private int writes;
 
     /** It has every project and commit that it is asked for, each commit in an open merge request. */
     public synchronized StandInGitLab obliging() {
@@ -56,11 +55,6 @@ public final class StandInGitLab {
     /** Whether it shows a page that it is busy. */
     public synchronized void down(boolean is) {
         down = is;
-    }
-
-    /** How many requests have changed anything. */
-    public synchronized int writes() {
-        return writes;
     }
 
     /** What people see of each project that was told something. */
@@ -90,9 +84,6 @@ public final class StandInGitLab {
         String name = path.get(4);
         if (!projects.containsKey(name) && !obliging) {
             return refusal(404, "404 Project Not Found");
-        }
-        if (!call.method().equals("GET")) {
-            writes++;
         }
         List<String> rest = path.subList(5, path.size());
         StandInProject project = project(name);

@@ -1,0 +1,36 @@
+package io.jenkins.plugins.greyrelease.cli;
+
+import io.jenkins.plugins.greyrelease.cli.live.CommandTask;
+import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
+import io.jenkins.plugins.greyrelease.cli.option.BaseCommand;
+import io.jenkins.plugins.greyrelease.cli.option.ExitCodes;
+import io.jenkins.plugins.greyrelease.cli.option.FleetOptions;
+import io.jenkins.plugins.greyrelease.step.StepOutcome;
+import io.jenkins.plugins.greyrelease.step.StepTask;
+import java.io.IOException;
+import java.util.Map;
+import picocli.CommandLine.Mixin;
+
+/** A subcommand that works with the clusters of a fleet. */
+abstract class FleetCommand extends BaseCommand {
+    @Mixin
+    FleetOptions clusters;
+
+    /** Runs a step that is not a release, and returns its exit code. */
+    int run(StepTask task) throws IOException {
+        try (LiveSession session = LiveSession.open(clusters, err())) {
+            StepOutcome outcome = CommandTask.run(session, task, out());
+            if (!outcome.message().isEmpty()) {
+                err().println("grey: " + outcome.message());
+            }
+            return ExitCodes.of(outcome);
+        }
+    }
+
+    /** Ends a listing: names the clusters that could not be read, and returns the exit code. */
+    int reportMissing(Map<String, String> errors) {
+        out().flush();
+        errors.forEach((cluster, why) -> err().println("grey: " + cluster + " is missing: " + why));
+        return errors.isEmpty() ? ExitCodes.OK : ExitCodes.OPEN;
+    }
+}
