@@ -19,7 +19,6 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
 import io.jenkins.plugins.greyrelease.pipeline.spi.WrittenFile;
 import io.jenkins.plugins.greyrelease.plan.Spread;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.AssumedImages;
-import io.jenkins.plugins.greyrelease.rehearsal.scene.ImageTags;
 import io.jenkins.plugins.greyrelease.rehearsal.scene.SimulatedRegistries;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.AssumedAnswer;
 import io.jenkins.plugins.greyrelease.rehearsal.trace.CheckRun;
@@ -246,7 +245,12 @@ final class PipelineHost extends StepHost {
 
     @Override
     protected void releases(ReleaseSpec released) {
-        ImageTags.of(released.change()).forEach(tag -> assume(tag, ImageTags.ANSWER));
+        // Without a registry, a rehearsal cannot know which digest a tag stands for.
+        released.change().images().stream()
+                .filter(image -> !image.contains("@sha256:"))
+                .distinct()
+                .forEach(tag -> assume(
+                        tag, "the tag is released as written: it means one image, and the same one in every cluster"));
     }
 
     /** The stand-ins of other systems find everything in order, unless a fault says otherwise. */

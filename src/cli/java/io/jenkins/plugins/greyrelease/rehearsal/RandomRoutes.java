@@ -6,19 +6,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Generates the specs of routes for a {@link RandomNamespace}, as YAML in flow style. */
-final class RandomRoutes {
+record RandomRoutes(RandomChoices random, boolean sharesService, boolean hasSubsets) {
     private static final String BETA_COOKIE = "'^(.*; *)?beta=1(;.*)?$'";
     private static final List<String> WEIGHTS = List.of("", "", "0", "1", "3", "10", "50", "90", "100");
-
-    private final RandomChoices random;
-    private final boolean sharesService;
-    private final boolean hasSubsets;
-
-    RandomRoutes(RandomChoices random, boolean sharesService, boolean hasSubsets) {
-        this.random = random;
-        this.sharesService = sharesService;
-        this.hasSubsets = hasSubsets;
-    }
 
     /** @param toCart whether one rule is certain to refer to the app {@code cart} */
     String gatewayRoute(boolean grpc, boolean toCart) {

@@ -10,7 +10,6 @@ import io.jenkins.plugins.greyrelease.release.BatchReport;
 import io.jenkins.plugins.greyrelease.release.Release;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
-import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import io.jenkins.plugins.greyrelease.release.Releases;
 import io.jenkins.plugins.greyrelease.simulator.SeededIds;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedFleet;

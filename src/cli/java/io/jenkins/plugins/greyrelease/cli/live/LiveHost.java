@@ -27,9 +27,6 @@ import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,9 +35,6 @@ import java.util.function.Consumer;
 /** The surroundings of a release that a person runs from the command line. */
 public class LiveHost implements StepEnvironment {
     private static final Ids IDS = new RandomIds();
-
-    private static final DateTimeFormatter CLOCK =
-            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
     private final RegistryTroubles troubles = new RegistryTroubles(this::log);
     private final LiveSession session;
@@ -57,7 +51,7 @@ public class LiveHost implements StepEnvironment {
         this.releases = releases;
         this.check = check;
         this.out = out;
-        this.lines = new ReleaseLines(session.scheduler(), this::print);
+        this.lines = new ReleaseLines(session.scheduler(), (at, line) -> ReleaseLines.print(out, at, line));
     }
 
     /** Ends what follows a batch, without an answer. */
@@ -79,7 +73,7 @@ public class LiveHost implements StepEnvironment {
     @Override
     public void log(String line) {
         lines.flush();
-        print(session.scheduler().now(), line);
+        ReleaseLines.print(out, session.scheduler().now(), line);
     }
 
     @Override
@@ -88,13 +82,6 @@ public class LiveHost implements StepEnvironment {
             StepEnvironment.super.log(event);
         } else {
             lines.event(event);
-        }
-    }
-
-    private void print(Instant at, String line) {
-        synchronized (out) {
-            out.println(CLOCK.format(at) + "  " + line.replace("\n", "\n          "));
-            out.flush();
         }
     }
 

@@ -6,9 +6,11 @@ import io.jenkins.plugins.greyrelease.release.state.CommandAnswer;
 import io.jenkins.plugins.greyrelease.runtime.LocalTimes;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +36,9 @@ public final class ReleaseLines {
     private static final Duration SOON = Duration.ofMinutes(1);
     /** Lines of one event: the plan of many clusters has hundreds. */
     private static final int MOST = 15;
+
+    private static final DateTimeFormatter CLOCK =
+            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
     private final Scheduler scheduler;
     private final BiConsumer<Instant, String> out;
@@ -133,5 +138,13 @@ public final class ReleaseLines {
                 ? text
                 : String.join("\n", lines.subList(0, MOST - 3)) + "\n... and " + (lines.size() - MOST + 3)
                         + " more lines; --verbose shows them";
+    }
+
+    /** Prints an entry of the log after its time of day, with any further lines indented. */
+    public static void print(PrintWriter out, Instant at, String line) {
+        synchronized (out) {
+            out.println(CLOCK.format(at) + "  " + line.replace("\n", "\n          "));
+            out.flush();
+        }
     }
 }

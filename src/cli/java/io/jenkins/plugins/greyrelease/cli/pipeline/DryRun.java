@@ -6,6 +6,7 @@ import io.jenkins.plugins.greyrelease.pipeline.PipelineOutcome;
 import io.jenkins.plugins.greyrelease.pipeline.PipelineRun;
 import io.jenkins.plugins.greyrelease.pipeline.plugin.DryRunResult;
 import io.jenkins.plugins.greyrelease.pipeline.plugin.PluginStep;
+import io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec;
 import io.jenkins.plugins.greyrelease.pipeline.spi.InputGate;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Silence;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
@@ -59,7 +60,7 @@ final class DryRun {
     private void go(String text, String name, RealSteps steps, PipelineOptions options) {
         VirtualTime time = new VirtualTime();
         PipelineRun run = Pipeline.load(
-                        text, name, steps.withGrey(listening(steps.registry(InputGate.ALWAYS))), options)
+                        text, name, steps.answered(listening(steps.registry(InputGate.ALWAYS))), options)
                 .start(time, new Silence());
         time.runUntil(() -> run.done().isDone() || time.executed() > MOST_EVENTS, LONGEST);
         Optional<Throwable> failure = Optional.ofNullable(run.done().getNow(null))
@@ -100,11 +101,9 @@ final class DryRun {
     }
 
     private final class Listening extends PluginStep {
-        private final StepSpec step;
 
         Listening(StepSpec step) {
             super(step);
-            this.step = step;
         }
 
         @Override
@@ -145,14 +144,14 @@ final class DryRun {
 
     /** A command that succeeds; where its answer counts, what follows is a guess. */
     private final class Command implements StepHandler {
-        private final io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec spec;
+        private final CallSpec spec;
 
-        Command(io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec spec) {
+        Command(CallSpec spec) {
             this.spec = spec;
         }
 
         @Override
-        public io.jenkins.plugins.greyrelease.pipeline.spi.CallSpec spec() {
+        public CallSpec spec() {
             return spec;
         }
 

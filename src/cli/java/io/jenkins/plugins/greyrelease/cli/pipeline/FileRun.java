@@ -97,7 +97,7 @@ public final class FileRun {
                 log,
                 check.verbose(),
                 report);
-        steps = checked.withGrey(GreySteps.addTo(
+        steps = checked.answered(GreySteps.addTo(
                 checked.registry(around.gate()), (step, context, body) -> new FileHost(around, step, context, body)));
     }
 

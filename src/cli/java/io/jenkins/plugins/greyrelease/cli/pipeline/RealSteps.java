@@ -7,7 +7,6 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepHandler;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepRegistry;
-import io.jenkins.plugins.greyrelease.pipeline.spi.UsageError;
 import io.jenkins.plugins.greyrelease.pipeline.steps.CommonSteps;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -62,27 +61,15 @@ final class RealSteps {
         return answered(all);
     }
 
-    /** With those of the plugin, which ask people as well. */
-    StepRegistry withGrey(StepRegistry grey) {
-        return answered(grey);
-    }
-
-    private StepRegistry answered(StepRegistry all) {
+    StepRegistry answered(StepRegistry all) {
         StepRegistry known = all;
         for (String question : QUESTIONS) {
             if (!somebody && known.find(question).isPresent()) {
-                known = known.with(
-                        new Unanswered(known.find(question).get().spec().refused(NOBODY)));
+                known = known.with(new UnsupportedSteps.Refused(
+                        known.find(question).get().spec().refused(NOBODY)));
             }
         }
         return known;
-    }
-
-    private record Unanswered(CallSpec spec) implements StepHandler {
-        @Override
-        public void start(StepContext context, Map<String, Object> args, StepBody body) {
-            throw new UsageError(context.position(), spec.name() + ": " + NOBODY);
-        }
     }
 
     /** A step on files, which stays inside of the folder: what its path means on this machine is what it gets. */

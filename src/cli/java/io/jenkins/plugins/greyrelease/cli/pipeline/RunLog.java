@@ -8,17 +8,12 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.Position;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepStatus;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.io.PrintWriter;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The log of a pipeline that runs for real, a line at a time, with the clock before it. Thread-safe. */
 final class RunLog implements PipelineListener {
-    private static final DateTimeFormatter CLOCK =
-            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
     private final PrintWriter out;
     private final Scheduler time;
@@ -34,21 +29,14 @@ final class RunLog implements PipelineListener {
 
     void say(String line) {
         releases.forEach(ReleaseLines::flush);
-        say(time.now(), line);
+        ReleaseLines.print(out, time.now(), line);
     }
 
     /** The lines of one more release; what they hold back comes before whatever is said next. */
     ReleaseLines release() {
-        ReleaseLines lines = new ReleaseLines(time, this::say);
+        ReleaseLines lines = new ReleaseLines(time, (at, line) -> ReleaseLines.print(out, at, line));
         releases.add(lines);
         return lines;
-    }
-
-    private void say(Instant at, String line) {
-        synchronized (out) {
-            out.println(CLOCK.format(at) + "  " + line.replace("\n", "\n          "));
-            out.flush();
-        }
     }
 
     @Override

@@ -101,7 +101,7 @@ final class UnsupportedSteps {
     }
 
     /** Found in the text before anything runs, mostly; where not, at its turn. */
-    private record Refused(CallSpec spec) implements StepHandler {
+    record Refused(CallSpec spec) implements StepHandler {
         @Override
         public void start(StepContext context, Map<String, Object> args, StepBody body) {
             throw refusal(context, spec);

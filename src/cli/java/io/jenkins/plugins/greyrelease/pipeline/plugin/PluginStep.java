@@ -9,14 +9,17 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepHandler;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepStatus;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
+import io.jenkins.plugins.greyrelease.step.StepSpec;
 import java.util.Optional;
 
 /** A step of ours in a pipeline: its name and parameters, and what becomes of the run when it ends. */
 public abstract class PluginStep implements StepHandler {
+    protected final StepSpec step;
     private final CallSpec spec;
 
     /** With the name and the parameters of a step. */
-    protected PluginStep(io.jenkins.plugins.greyrelease.step.StepSpec step) {
+    protected PluginStep(StepSpec step) {
+        this.step = step;
         spec = spec(step);
     }
 
@@ -26,7 +29,7 @@ public abstract class PluginStep implements StepHandler {
     }
 
     /** What is required or of the wrong type, the step's own arguments say, all of it together. */
-    private static CallSpec spec(io.jenkins.plugins.greyrelease.step.StepSpec step) {
+    private static CallSpec spec(StepSpec step) {
         CallSpec spec = CallSpec.step(step.name());
         for (var parameter : step.parameters()) {
             boolean sole = step.sole().filter(parameter.name()::equals).isPresent();

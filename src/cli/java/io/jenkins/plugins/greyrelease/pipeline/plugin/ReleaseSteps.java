@@ -20,12 +20,10 @@ final class ReleaseSteps {
 
     /** A step of ours that needs a host. */
     private abstract static class Hosted extends PluginStep {
-        final StepSpec step;
         private final StepHost.Factory hosts;
 
         Hosted(StepSpec spec, StepHost.Factory hosts) {
             super(spec);
-            this.step = spec;
             this.hosts = hosts;
         }
 

@@ -15,12 +15,10 @@ import java.util.Map;
  * ask for a release, that takes its place.
  */
 final class TaskStep extends PluginStep {
-    private final StepSpec step;
     private final StepHost.Factory hosts;
 
     TaskStep(StepSpec step, StepHost.Factory hosts) {
         super(step);
-        this.step = step;
         this.hosts = hosts;
     }
 

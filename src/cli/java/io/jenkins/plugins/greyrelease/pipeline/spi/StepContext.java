@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -84,4 +85,13 @@ public interface StepContext {
      * @param text the command, or the arguments in short
      */
     StepAnswer answer(String text);
+
+    /** Runs the task after a delay. If the step is stopped before that, the step fails instead. */
+    default void after(Duration delay, Runnable task) {
+        Scheduler.Timer timer = scheduler().after(delay, task);
+        onStop(why -> {
+            timer.cancel();
+            fail(why);
+        });
+    }
 }

@@ -8,7 +8,6 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepHandler;
-import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -50,11 +49,7 @@ record AssumedStep(CallSpec spec, BiFunction<StepContext, CallArguments, Object>
                     : " succeeds: " + text.lines().findFirst().orElse("");
             context.log("assumed: " + spec.name() + what + (body == null ? "" : "; its block runs"));
         }
-        Scheduler.Timer timer = context.scheduler().after(answer.duration(), () -> finish(context, args, answer));
-        context.onStop(why -> {
-            timer.cancel();
-            context.fail(why);
-        });
+        context.after(answer.duration(), () -> finish(context, args, answer));
     }
 
     private void finish(StepContext context, CallArguments args, StepAnswer answer) {

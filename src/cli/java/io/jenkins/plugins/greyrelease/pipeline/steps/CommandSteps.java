@@ -7,7 +7,6 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepAnswer;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepHandler;
-import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,11 +52,7 @@ final class CommandSteps {
             context.log(answer.source());
         }
         Duration length = answer.assumed() ? slept(script) : answer.duration();
-        Scheduler.Timer timer = context.scheduler().after(length, () -> finish(context, args, answer));
-        context.onStop(why -> {
-            timer.cancel();
-            context.fail(why);
-        });
+        context.after(length, () -> finish(context, args, answer));
     }
 
     /** How long an assumed script takes at least: what its lines sleep. */

@@ -8,7 +8,6 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.Interruption;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepHandler;
-import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -62,11 +61,7 @@ final class TimeSteps {
 
     private static void sleep(StepContext context, CallArguments args) {
         Duration time = duration(args, TimeUnit.SECONDS);
-        Scheduler.Timer timer = context.scheduler().after(time, () -> context.succeed(null));
-        context.onStop(why -> {
-            timer.cancel();
-            context.fail(why);
-        });
+        context.after(time, () -> context.succeed(null));
     }
 
     private static void retry(StepContext context, CallArguments args) {
@@ -115,10 +110,6 @@ final class TimeSteps {
     private static void recheck(StepContext context, CallArguments args, Duration wait) {
         Duration longer = wait.multipliedBy(GROWTH_PERCENT).dividedBy(100);
         Duration capped = longer.compareTo(LONGEST_RECHECK) > 0 ? LONGEST_RECHECK : longer;
-        Scheduler.Timer timer = context.scheduler().after(wait, () -> waitUntil(context, args, capped));
-        context.onStop(why -> {
-            timer.cancel();
-            context.fail(why);
-        });
+        context.after(wait, () -> waitUntil(context, args, capped));
     }
 }

@@ -100,17 +100,15 @@ public final class ClusterFaults implements FaultTarget {
     }
 
     private static Fault errors(FaultSpec.ApiErrors errors) {
-        return switch (errors.answer()) {
-            case NOT_THERE ->
-                Fault.always(Fault.ANY, new FaultEffect.NotThere()).withProbability(errors.rate());
-            case CONFLICT -> Fault.always(Fault.WRITES, Fault.conflict()).withProbability(errors.rate());
-            case TOO_MANY_REQUESTS ->
-                Fault.always(Fault.ANY, Fault.tooManyRequests(Duration.ofSeconds(1)))
-                        .withProbability(errors.rate());
-            case SERVER_ERROR -> Fault.always(Fault.ANY, Fault.serverError()).withProbability(errors.rate());
-            case TIMEOUT ->
-                Fault.always(Fault.WRITES, new FaultEffect.LoseAnswer()).withProbability(errors.rate());
-        };
+        Fault always =
+                switch (errors.answer()) {
+                    case NOT_THERE -> Fault.always(Fault.ANY, new FaultEffect.NotThere());
+                    case CONFLICT -> Fault.always(Fault.WRITES, Fault.conflict());
+                    case TOO_MANY_REQUESTS -> Fault.always(Fault.ANY, Fault.tooManyRequests(Duration.ofSeconds(1)));
+                    case SERVER_ERROR -> Fault.always(Fault.ANY, Fault.serverError());
+                    case TIMEOUT -> Fault.always(Fault.WRITES, new FaultEffect.LoseAnswer());
+                };
+        return always.withProbability(errors.rate());
     }
 
     private Runnable loseNodes(int count) {
@@ -139,8 +137,7 @@ public final class ClusterFaults implements FaultTarget {
 
     private List<Pod> podsOf(ExpectedRelease demand) {
         ApiServer server = cluster.server();
-        return server.list(Kind.DEPLOYMENT, demand.namespace(), null).stream()
-                .filter(deployment -> deployment.getMetadata().getName().equals(demand.app()))
+        return server.find(Kind.DEPLOYMENT, demand.namespace(), demand.app()).stream()
                 .flatMap(deployment ->
                         server
                                 .list(

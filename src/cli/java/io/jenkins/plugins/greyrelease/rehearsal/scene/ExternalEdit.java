@@ -1,10 +1,8 @@
 package io.jenkins.plugins.greyrelease.rehearsal.scene;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
-import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
@@ -52,8 +50,8 @@ final class ExternalEdit {
                         .endSpec());
             case PAUSE ->
                 stable(deployment -> deployment.editSpec().withPaused(true).endSpec());
-            case DELETE -> deleteAll(Kind.DEPLOYMENT, false);
-            case DELETE_CANARY -> deleteAll(Kind.DEPLOYMENT, true);
+            case DELETE -> deleteAll(false);
+            case DELETE_CANARY -> deleteAll(true);
             case HPA_MAX ->
                 hpas().forEach(hpa -> server.update(
                         SimulatedCluster.OWNER,
@@ -63,26 +61,25 @@ final class ExternalEdit {
                                 .withMaxReplicas(edit.number())
                                 .endSpec()
                                 .build()));
-            case HPA_DELETE -> hpas().forEach(hpa -> delete(Kind.HPA, hpa));
+            case HPA_DELETE -> hpas().forEach(hpa -> server.deleteIfPresent(SimulatedCluster.OWNER, Kind.HPA, hpa));
             default -> throw new IllegalArgumentException("unknown edit " + edit.kind());
         }
     }
 
     private void stable(UnaryOperator<DeploymentBuilder> change) {
-        server.list(Kind.DEPLOYMENT, namespace, null).stream()
-                .filter(deployment -> deployment.getMetadata().getName().equals(app))
-                .forEach(deployment -> server.update(
+        server.find(Kind.DEPLOYMENT, namespace, app)
+                .ifPresent(deployment -> server.update(
                         SimulatedCluster.OWNER,
                         Kind.DEPLOYMENT,
                         change.apply(deployment.edit()).build()));
     }
 
-    private void deleteAll(Kind<Deployment> kind, boolean canary) {
-        server.list(kind, namespace, null).stream()
+    private void deleteAll(boolean canary) {
+        server.list(Kind.DEPLOYMENT, namespace, null).stream()
                 .filter(deployment -> canary
                         ? isCanary(deployment)
                         : deployment.getMetadata().getName().equals(app))
-                .forEach(deployment -> delete(kind, deployment));
+                .forEach(deployment -> server.deleteIfPresent(SimulatedCluster.OWNER, Kind.DEPLOYMENT, deployment));
     }
 
     private boolean isCanary(Deployment deployment) {
@@ -96,10 +93,5 @@ final class ExternalEdit {
         return server.list(Kind.HPA, namespace, null).stream()
                 .filter(hpa -> hpa.getSpec().getScaleTargetRef().getName().equals(app))
                 .toList();
-    }
-
-    private <T extends HasMetadata> void delete(Kind<T> kind, T object) {
-        server.delete(
-                SimulatedCluster.OWNER, kind, namespace, object.getMetadata().getName(), DeleteOptions.BACKGROUND);
     }
 }

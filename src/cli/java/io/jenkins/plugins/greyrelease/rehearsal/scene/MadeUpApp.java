@@ -1,7 +1,6 @@
 package io.jenkins.plugins.greyrelease.rehearsal.scene;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -11,7 +10,6 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -119,8 +117,7 @@ public record MadeUpApp(String namespace, String name, String container, String 
 
     /** Whether the cluster has a Deployment of that name already. */
     boolean isIn(ApiServer server) {
-        List<? extends HasMetadata> all = server.list(Kind.DEPLOYMENT, namespace, null);
-        return all.stream().anyMatch(each -> each.getMetadata().getName().equals(name));
+        return server.find(Kind.DEPLOYMENT, namespace, name).isPresent();
     }
 
     private Map<String, String> labels() {

@@ -180,43 +180,28 @@ public final class SimulatedServices implements FaultTarget {
         return switch (((FaultSpec.Elsewhere) fault).trouble()) {
             case SONAR_ERROR -> gates(Status.ERROR);
             case SONAR_NONE -> gates(Status.NONE);
-            case SONAR_PENDING -> {
-                sonar.faults().stuck(true);
-                yield () -> sonar.faults().stuck(false);
-            }
+            case SONAR_PENDING -> switchOn(sonar.faults()::stuck);
             case JIRA_CLOSED -> {
                 jira.all(Optional.of("Done"));
                 yield () -> jira.all(Optional.empty());
             }
-            case JIRA_DOWN -> {
-                jira.down(true);
-                yield () -> jira.down(false);
-            }
-            case GITLAB_DOWN -> {
-                gitlab.down(true);
-                yield () -> gitlab.down(false);
-            }
-            case METRICS_ERRORS -> {
-                metrics.errors(true);
-                yield () -> metrics.errors(false);
-            }
-            case METRICS_DOWN -> {
-                metrics.down(true);
-                yield () -> metrics.down(false);
-            }
-            case NOTIFY_DOWN -> {
-                receiver.down(true);
-                yield () -> receiver.down(false);
-            }
-            case SONAR_DOWN -> {
-                sonar.faults().down(true);
-                yield () -> sonar.faults().down(false);
-            }
+            case JIRA_DOWN -> switchOn(jira::down);
+            case GITLAB_DOWN -> switchOn(gitlab::down);
+            case METRICS_ERRORS -> switchOn(metrics::errors);
+            case METRICS_DOWN -> switchOn(metrics::down);
+            case NOTIFY_DOWN -> switchOn(receiver::down);
+            case SONAR_DOWN -> switchOn(sonar.faults()::down);
         };
     }
 
     private Runnable gates(Status status) {
         sonar.faults().gates(Optional.of(status));
         return () -> sonar.faults().gates(Optional.empty());
+    }
+
+    /** Switches a fault on, and returns what switches it off. */
+    private static Runnable switchOn(Consumer<Boolean> fault) {
+        fault.accept(true);
+        return () -> fault.accept(false);
     }
 }

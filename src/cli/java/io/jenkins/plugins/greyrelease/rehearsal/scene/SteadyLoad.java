@@ -38,9 +38,8 @@ final class SteadyLoad {
         if (cluster.controllers().load().knows(namespace, name)) {
             return;
         }
-        cluster.server().list(Kind.DEPLOYMENT, namespace, null).stream()
-                .filter(deployment -> deployment.getMetadata().getName().equals(name))
-                .findFirst()
+        cluster.server()
+                .find(Kind.DEPLOYMENT, namespace, name)
                 .flatMap(deployment -> millicores(hpa, deployment))
                 .ifPresent(load -> cluster.controllers()
                         .load()

@@ -14,16 +14,7 @@ import java.util.Locale;
  * {@code grpcroute_types.go} of Gateway API. The specification leaves the rank of a regular expression path open. Here
  * it ranks below an exact path and above a prefix.
  */
-final class GatewayApiReader {
-    private final String kind;
-    private final String namespace;
-    private final String name;
-
-    GatewayApiReader(String kind, String namespace, String name) {
-        this.kind = kind;
-        this.namespace = namespace;
-        this.name = name;
-    }
+record GatewayApiReader(String kind, String namespace, String name) {
 
     List<Match> read(JsonNode spec) {
         List<Match> matches = new ArrayList<>();

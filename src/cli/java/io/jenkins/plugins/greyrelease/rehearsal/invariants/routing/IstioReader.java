@@ -13,16 +13,8 @@ import java.util.Map;
  * <p>Source: {@code pilot/pkg/networking/core/route/route.go} of Istio. Rules after a catch-all rule are unreachable.
  * Where a gateway merges several VirtualServices for one host, their catch-all rules come last.
  */
-final class IstioReader {
+record IstioReader(String namespace, String name) {
     private static final String MESH = "mesh";
-
-    private final String namespace;
-    private final String name;
-
-    IstioReader(String namespace, String name) {
-        this.namespace = namespace;
-        this.name = name;
-    }
 
     List<Match> read(JsonNode spec) {
         List<Match> matches = new ArrayList<>();

@@ -6,14 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads the rules for proxies in a ConfigMap, as the scripts in {@code examples/traffic} do. */
-final class ProxyRulesReader {
-    private final String namespace;
-    private final String name;
-
-    ProxyRulesReader(String namespace, String name) {
-        this.namespace = namespace;
-        this.name = name;
-    }
+record ProxyRulesReader(String namespace, String name) {
 
     List<Match> read(JsonNode apps) {
         List<Match> matches = new ArrayList<>();
