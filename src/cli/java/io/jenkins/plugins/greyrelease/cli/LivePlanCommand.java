@@ -91,7 +91,7 @@ final class LivePlanCommand extends BaseCommand {
             ReleaseForecast forecast = LiveSession.await(session.forecast(wanted));
             if (outFile != null && !forecast.underWay().isEmpty()) {
                 err().println("grey: release " + forecast.underWay()
-                        + " is under way, and would go on; plan the next one" + " when it has ended");
+                        + " is under way, and would go on; plan the next one when it has ended");
                 return ExitCodes.BAD_INPUT;
             }
             if (outFile != null && forecast.plan().isPresent()) {

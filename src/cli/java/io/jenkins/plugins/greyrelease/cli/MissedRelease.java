@@ -14,6 +14,7 @@ import io.jenkins.plugins.greyrelease.release.fleet.ReleaseEngine;
 import io.jenkins.plugins.greyrelease.release.overview.VersionOfOthers;
 import io.jenkins.plugins.greyrelease.release.remote.ReleasesUnderWay;
 import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,12 +28,16 @@ final class MissedRelease {
     private final LiveSession session;
     private final ReleasesUnderWay now;
     private final List<String> clusters;
+    private final PrintWriter out;
+    private final PrintWriter err;
 
     MissedRelease(ReleaseCommand command, LiveSession session, ReleasesUnderWay now) {
         this.command = command;
         this.session = session;
         this.now = now;
         this.clusters = now.missed().stream().map(each -> each.member().name()).toList();
+        this.out = command.out();
+        this.err = command.err();
     }
 
     int obey() throws InterruptedException {
@@ -40,26 +45,21 @@ final class MissedRelease {
         boolean returns = command.order() == Command.ROLL_BACK_NOW || command.order() == Command.ABORT;
         String where = String.join(", ", clusters);
         if (!resumes && !returns) {
-            command.err()
-                    .println(
-                            "grey: release " + now.missed().get(0).release() + " of "
-                                    + command.app().whole() + " ended without " + where
-                                    + " and is not gone on with there. To bring them to the version of the others: grey resume");
+            err.println("grey: release " + now.missed().get(0).release() + " of "
+                    + command.app().whole() + " ended without " + where
+                    + " and is not gone on with there. To bring them to the version of the others: grey resume");
             return ExitCodes.BAD_INPUT;
         }
         if (resumes && !command.check().said()) {
-            command.err()
-                    .println("grey: " + where
-                            + " missed a release, and this command would bring them to the version of the"
-                            + " others. Say what follows each batch: --check COMMAND, --ask or --no-check");
+            err.println("grey: " + where + " missed a release, and this command would bring them to the version of the"
+                    + " others. Say what follows each batch: --check COMMAND, --ask or --no-check");
             return ExitCodes.BAD_INPUT;
         }
-        command.out()
-                .println(where + ": what is left there of release "
-                        + now.missed().get(0).release() + ", which ended without it, is rolled back");
+        out.println(where + ": what is left there of release "
+                + now.missed().get(0).release() + ", which ended without it, is rolled back");
         ReleaseEngine rollouts = session.rollouts();
-        LiveHost host = new LiveHost(
-                session, (spec, hooks, ifBusy) -> rollouts.takeBackThere(spec, hooks), after(), command.out());
+        LiveHost host =
+                new LiveHost(session, (spec, hooks, ifBusy) -> rollouts.takeBackThere(spec, hooks), after(), out);
         int code = attendance(host).drive(wanted(new Change.Image(Optional.empty(), "unknown"), "rolled-back"), false);
         return code != ExitCodes.OK || !resumes ? code : bring();
     }
@@ -71,14 +71,13 @@ final class MissedRelease {
                 command.app().namespace(),
                 command.app().name()));
         if (version.image().isEmpty()) {
-            command.err()
-                    .println("grey: the other clusters do not run one version (" + version.words()
-                            + "). Release the one that is meant: grey run --clusters " + String.join(",", clusters)
-                            + " --image IMAGE");
+            err.println("grey: the other clusters do not run one version (" + version.words()
+                    + "). Release the one that is meant: grey run --clusters " + String.join(",", clusters)
+                    + " --image IMAGE");
             return ExitCodes.BAD_INPUT;
         }
         BatchCheck after = after();
-        LiveHost host = new LiveHost(session, session.rollouts(), after, command.out());
+        LiveHost host = new LiveHost(session, session.rollouts(), after, out);
         Change change = new Change.Image(Optional.empty(), version.image().get());
         return attendance(host).drive(wanted(change, "released"), after.any());
     }
@@ -93,10 +92,7 @@ final class MissedRelease {
 
     private ReleaseDriver attendance(LiveHost host) {
         return new ReleaseDriver(
-                host,
-                command.out(),
-                command.err(),
-                ResumeHint.goOn(command.spec(), command.app().whole()));
+                host, out, err, ResumeHint.goOn(command.spec(), command.app().whole()));
     }
 
     /** As the release was asked for that they missed, where that is known; else in two batches. */

@@ -25,9 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
-/**
- * What {@code grey plan} was given; anything may be null that was not.
- */
+/** What {@code grey plan} was given; anything may be null that was not. */
 final class PlanInput {
     private static final Pattern COUNTED = Pattern.compile("(.*)=(\\d{1,6})");
 

@@ -17,6 +17,7 @@ import io.jenkins.plugins.greyrelease.release.remote.RemoteCommand;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 import io.jenkins.plugins.greyrelease.step.release.ReleaseRun;
 import io.jenkins.plugins.greyrelease.step.release.RollbackArgs;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,11 +29,15 @@ final class ReleaseTakeover {
     private final ReleaseCommand command;
     private final LiveSession session;
     private final ReleasesUnderWay now;
+    private final PrintWriter out;
+    private final PrintWriter err;
 
     ReleaseTakeover(ReleaseCommand command, LiveSession session, ReleasesUnderWay now) {
         this.command = command;
         this.session = session;
         this.now = now;
+        this.out = command.out();
+        this.err = command.err();
     }
 
     int drive(RemoteCommand asking) throws InterruptedException {
@@ -70,10 +75,10 @@ final class ReleaseTakeover {
             // the release is not paused: there is nothing more to do than to continue it
             LiveSession.await(asking.withdraw());
         }
-        command.out().println("nobody drives " + release + ": this command does");
+        out.println("nobody drives " + release + ": this command does");
         BatchCheck after = new BatchCheck(command.check(), System.in, session.person());
         boolean stays = back || command.order() == Command.PAUSE;
-        LiveHost host = new LiveHost(session, begin(request.isPresent()), after, command.out()) {
+        LiveHost host = new LiveHost(session, begin(request.isPresent()), after, out) {
             @Override
             public void log(ReleaseEvent event) {
                 // the plan of the new version would look as if the release went on
@@ -88,15 +93,15 @@ final class ReleaseTakeover {
         }
         return new ReleaseDriver(
                         host,
-                        command.out(),
-                        command.err(),
+                        out,
+                        err,
                         ResumeHint.goOn(command.spec(), command.app().whole()))
                 .drive(new ReleaseDriver.Wanted(spec, IfBusy.REFUSE, back ? "rolled-back" : "released"), after.any());
     }
 
     private int refused(RemoteCommand asking, String why) throws InterruptedException {
         LiveSession.await(asking.withdraw());
-        command.err().println("grey: " + why);
+        err.println("grey: " + why);
         return ExitCodes.BAD_INPUT;
     }
 
@@ -126,14 +131,13 @@ final class ReleaseTakeover {
         ended.thenRun(() -> heard.complete(null));
         LiveSession.await(heard);
         try {
-            command.out().println(LiveSession.await(run.release().command(Command.PAUSE, session.person())));
+            out.println(LiveSession.await(run.release().command(Command.PAUSE, session.person())));
         } catch (CompletionException e) {
-            command.err().println("grey: " + Causes.words(e));
+            err.println("grey: " + Causes.words(e));
             return ExitCodes.BAD_INPUT;
         } finally {
             LiveSession.await(run.release().detach());
         }
-        command.out().flush();
         return ExitCodes.OK;
     }
 }

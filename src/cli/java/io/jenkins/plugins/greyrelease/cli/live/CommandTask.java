@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 public final class CommandTask {
     private CommandTask() {}
 
-    /** Runs the task until it ends; Ctrl-C stops it. */
+    /** Runs the task. After Ctrl-C, it finishes what is in progress and starts nothing new. */
     public static StepOutcome run(LiveSession session, StepTask task, PrintWriter log) {
         LiveHost host =
                 new LiveHost(

@@ -61,6 +61,7 @@ final class RealSteps {
         return answered(all);
     }
 
+    /** These steps, in which questions are rejected if nobody can answer them. */
     StepRegistry answered(StepRegistry all) {
         StepRegistry known = all;
         for (String question : QUESTIONS) {

@@ -12,8 +12,7 @@ import java.util.Optional;
 
 /**
  * A simulated API server as its own controllers see it: the rules of the real one, answered at once. Calls fail with
- * {@link KubeException}. Objects are never changed in place, by anybody: build a
- * changed copy and write it.
+ * {@link KubeException}. Objects are never changed in place, by anybody: build a changed copy and write it.
  *
  * <p>{@code who} names the writer (field manager and user), such as {@code deployment-controller}.
  */

@@ -116,7 +116,7 @@ public final class ReplicaSetController extends Controller {
         }
     }
 
-    /** The ReplicaSet that controls it, as far as the cache knows, or null. */
+    /** The key of the ReplicaSet that controls the pod, as far as the cache knows. */
     private Optional<String> ownerKey(Pod pod) {
         return context.replicaSets().controllerOf(pod).map(ControllerCache::key);
     }

@@ -8,7 +8,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The selectors that HPAs scale under, and the pods under each: two HPAs on one pod are ambiguous. */
+/** The selectors that HPAs scale under: two HPAs on one pod are ambiguous. */
 final class HpaSelectors {
     private final NavigableMap<String, LabelSelector> selectors = new TreeMap<>();
 

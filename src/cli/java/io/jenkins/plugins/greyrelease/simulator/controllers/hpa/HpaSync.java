@@ -150,6 +150,7 @@ final class HpaSync {
 
     private Collection<Pod> podsOfThisAlone(HpaTarget target) throws HpaFailure {
         selectors.put(ControllerCache.key(hpa), target.selector());
+        // This includes the pods of a canary.
         Collection<Pod> pods = context.pods().matching(target.namespace(), target.selector());
         TreeSet<String> all = selectors.selecting(target.namespace(), pods);
         if (all.size() > 1) {
