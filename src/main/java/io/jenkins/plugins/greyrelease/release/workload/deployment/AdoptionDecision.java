@@ -83,11 +83,13 @@ final class AdoptionDecision {
 
     private static Optional<RolloutAction> complete(DeploymentView view) {
         Deployment stable = view.stable();
-        Integer updated = stable.getStatus() == null ? null : stable.getStatus().getUpdatedReplicas();
+        int updated = Optional.ofNullable(stable.getStatus())
+                .map(status -> status.getUpdatedReplicas())
+                .orElse(0);
         // Somebody wrote another template: then no pod counts as updated, and the owner's own rollout takes over.
         boolean others =
                 !TemplateHash.same(stable.getSpec().getTemplate(), view.terms().template());
-        boolean whole = others || (updated == null ? 0 : updated) == view.stableSpec();
+        boolean whole = others || updated == view.stableSpec();
         return Deployments.observed(stable) && whole
                 ? Optional.empty()
                 : Optional.of(new Wait(
