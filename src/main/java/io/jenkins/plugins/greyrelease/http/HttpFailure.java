@@ -2,6 +2,7 @@ package io.jenkins.plugins.greyrelease.http;
 
 import edu.umd.cs.findbugs.annotations.CheckForNull;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.HasAdvice;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Optional;
  * A call to another system that failed. The message says what was being done, at which system, what came back and what
  * to do; it never holds a secret, and of what the server said only a line.
  */
-public final class HttpFailure extends RuntimeException {
+public final class HttpFailure extends RuntimeException implements HasAdvice {
     private static final long serialVersionUID = 1L;
 
     /** What came back, in the terms a caller reacts to. */
@@ -47,7 +48,9 @@ public final class HttpFailure extends RuntimeException {
     }
 
     private final String system;
+    private final String doing;
     private final Answer answer;
+    private final String advice;
 
     /**
      * @param system who was asked, as it is configured, such as {@code registry gd9}
@@ -63,10 +66,31 @@ public final class HttpFailure extends RuntimeException {
 
     /** As above, with all that came back. */
     HttpFailure(String system, String doing, Answer answer, String advice) {
-        super(system + ": " + doing + ": " + (answer.status == 0 ? "" : answer.status + " ") + answer.words
-                + (advice.isEmpty() ? "" : "; " + advice));
+        super(system + ": " + words(doing, answer, advice));
         this.system = system;
+        this.doing = doing;
         this.answer = answer;
+        this.advice = advice;
+    }
+
+    private static String words(String doing, Answer answer, String advice) {
+        return doing + ": " + (answer.status == 0 ? "" : answer.status + " ") + answer.words
+                + (advice.isEmpty() ? "" : "; " + advice);
+    }
+
+    /** The message without the name of the system. */
+    public String withoutSystem() {
+        return words(doing, answer, advice);
+    }
+
+    @Override
+    public String problem() {
+        return system + ": " + words(doing, answer, "");
+    }
+
+    @Override
+    public String advice() {
+        return advice;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.http;
 
+import io.jenkins.plugins.greyrelease.runtime.AdvisedException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
@@ -42,8 +43,9 @@ public sealed interface ServiceLogin {
             token = token.strip();
             if (!token.chars().allMatch(c -> c > ' ' && c < '\u007f')) {
                 // who sends it would name it in the error
-                throw new IllegalStateException("the token has a blank, a line end or another character in it that no"
-                        + " token has; store it again");
+                throw new AdvisedException(
+                        "the token has a blank, a line end or another character in it that no" + " token has",
+                        "store it again");
             }
         }
 

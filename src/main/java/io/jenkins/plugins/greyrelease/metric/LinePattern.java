@@ -1,5 +1,6 @@
 package io.jenkins.plugins.greyrelease.metric;
 
+import io.jenkins.plugins.greyrelease.runtime.AdvisedException;
 import java.util.regex.Pattern;
 
 /**
@@ -46,7 +47,7 @@ public final class LinePattern {
         @Override
         public char charAt(int index) {
             if (++looks > MOST_LOOKS) {
-                throw new IllegalStateException("the pattern " + pattern + " takes too long; write a simpler one");
+                throw new AdvisedException("the pattern " + pattern + " takes too long", "write a simpler one");
             }
             return text.charAt(index);
         }

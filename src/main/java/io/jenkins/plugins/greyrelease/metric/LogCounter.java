@@ -31,7 +31,7 @@ final class LogCounter implements LogListener {
     private long matched;
     private long lastMatch;
     private int characters;
-    private String trouble = "";
+    private Optional<IllegalStateException> trouble = Optional.empty();
 
     /** @param source whose log; its time does not matter */
     LogCounter(Cluster cluster, LogSource source, LinePattern pattern, Scheduler scheduler) {
@@ -47,7 +47,7 @@ final class LogCounter implements LogListener {
         characters = 0;
         if (!reading) {
             reading = true;
-            trouble = "";
+            trouble = Optional.empty();
             from = scheduler.elapsed();
             Optional<Instant> since = Optional.of(scheduler.now());
             Watch next = cluster.log(new LogSource(source.namespace(), source.pod(), source.container(), since), this);
@@ -62,7 +62,7 @@ final class LogCounter implements LogListener {
     /**
      * Why it could not be read since the last {@link #count}; empty: it could, or its container is just not running.
      */
-    synchronized String trouble() {
+    synchronized Optional<IllegalStateException> trouble() {
         return trouble;
     }
 
@@ -92,7 +92,7 @@ final class LogCounter implements LogListener {
                 matched++;
             }
         } catch (IllegalStateException e) {
-            trouble = e.getMessage();
+            trouble = Optional.of(e);
             close();
         }
         if (characters > MOST_CHARACTERS) {
@@ -107,7 +107,6 @@ final class LogCounter implements LogListener {
         trouble = cause.filter(each -> !each.passing())
                 .filter(each -> each.reason() != KubeException.Reason.NOT_FOUND
                         && each.reason() != KubeException.Reason.INVALID)
-                .map(KubeException::getMessage)
-                .orElse("");
+                .map(each -> new IllegalStateException(each.getMessage()));
     }
 }

@@ -79,9 +79,8 @@ public final class VersionLogs {
     }
 
     private Reading counted(List<Pod> fresh, List<Pod> old) {
-        Optional<String> trouble = counters.values().stream()
-                .map(LogCounter::trouble)
-                .filter(each -> !each.isEmpty())
+        Optional<IllegalStateException> trouble = counters.values().stream()
+                .flatMap(each -> each.trouble().stream())
                 .findFirst();
         Reading reading = new Reading(new HashMap<>(), new HashMap<>());
         Map<String, LogCounter> left = new TreeMap<>(counters);
@@ -92,7 +91,7 @@ public final class VersionLogs {
             counters.remove(name);
         });
         if (trouble.isPresent()) {
-            throw new IllegalStateException(trouble.get());
+            throw trouble.get();
         }
         return reading;
     }

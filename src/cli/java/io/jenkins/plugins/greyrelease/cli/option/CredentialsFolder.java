@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.cli.option;
 
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
+import io.jenkins.plugins.greyrelease.runtime.AdvisedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -33,8 +34,9 @@ record CredentialsFolder(Optional<Path> path) {
     }
 
     private String text(String id, String whose) {
-        Path file = path.orElseThrow(() -> new IllegalStateException("the credentials '" + id + "'" + whose
-                        + " are needed; name the folder that has them: --credentials"))
+        Path file = path.orElseThrow(() -> new AdvisedException(
+                        "the credentials '" + id + "'" + whose + " are needed",
+                        "name the folder that has them: --credentials"))
                 .resolve(id);
         try {
             return TextFiles.read(file).strip();

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.jenkins.config;
 import com.cloudbees.plugins.credentials.common.StandardCredentials;
 import com.cloudbees.plugins.credentials.common.StandardUsernamePasswordCredentials;
 import io.jenkins.plugins.greyrelease.http.ServiceLogin;
+import io.jenkins.plugins.greyrelease.runtime.AdvisedException;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jenkinsci.plugins.plaincredentials.StringCredentials;
@@ -12,7 +13,7 @@ import org.jenkinsci.plugins.plaincredentials.StringCredentials;
  * {@link IllegalStateException} with one sentence and without secrets.
  */
 final class ServiceLogins {
-    private static final String CHOOSE = "; choose others on the system page, under Grey Release";
+    private static final String CHOOSE = "choose others on the system page, under Grey Release";
 
     private final Function<String, Optional<StandardCredentials>> kept;
 
@@ -34,7 +35,7 @@ final class ServiceLogins {
         } else if (credentials instanceof StandardUsernamePasswordCredentials user) {
             return new ServiceLogin.Basic(user.getUsername(), user.getPassword().getPlainText());
         }
-        throw new IllegalStateException("the credentials '" + id + "' " + wrong + CHOOSE);
+        throw new AdvisedException("the credentials '" + id + "' " + wrong, CHOOSE);
     }
 
     /** A secret text. */
@@ -42,13 +43,14 @@ final class ServiceLogins {
         if (credentials(id) instanceof StringCredentials secret) {
             return secret.getSecret().getPlainText();
         }
-        throw new IllegalStateException("the credentials '" + id + "' are no secret text" + CHOOSE);
+        throw new AdvisedException("the credentials '" + id + "' are no secret text", CHOOSE);
     }
 
     private StandardCredentials credentials(String id) {
         return kept.apply(id)
-                .orElseThrow(() -> new IllegalStateException("there are no credentials '" + id
-                        + "' that Jenkins itself may use: they were deleted, or belong to a folder or a user"
-                        + CHOOSE));
+                .orElseThrow(() -> new AdvisedException(
+                        "there are no credentials '" + id
+                                + "' that Jenkins itself may use: they were deleted, or belong to a folder or a user",
+                        CHOOSE));
     }
 }

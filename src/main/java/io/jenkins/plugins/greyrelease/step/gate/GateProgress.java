@@ -6,6 +6,8 @@ import io.jenkins.plugins.greyrelease.metric.Measurement;
 import io.jenkins.plugins.greyrelease.metric.Measurement.Conclusion;
 import io.jenkins.plugins.greyrelease.metric.PodCount;
 import io.jenkins.plugins.greyrelease.metric.RateComparison;
+import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.HasAdvice;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -21,8 +23,10 @@ import java.util.stream.IntStream;
  * @param firstRead time of the first complete reading; empty: there was none
  * @param lastRead time of the last complete reading
  * @param failure why the last poll gave no complete reading; empty: it did
+ * @param advice what to do about the failure; empty if nothing is known
  */
-record GateProgress(List<Measurement> measured, Optional<Duration> firstRead, Duration lastRead, String failure) {
+record GateProgress(
+        List<Measurement> measured, Optional<Duration> firstRead, Duration lastRead, String failure, String advice) {
     /** How long a gate continues after {@code measure} when it cannot decide yet. */
     static final Duration OVERTIME = Duration.ofMinutes(5);
 
@@ -48,7 +52,7 @@ record GateProgress(List<Measurement> measured, Optional<Duration> firstRead, Du
     static GateProgress start(GateTerms terms, int kinds, int tests) {
         Measurement nothing =
                 Measurement.with(RateComparison.of(terms.falseAlarms() / kinds / tests, terms.tolerance()));
-        return new GateProgress(Collections.nCopies(kinds, nothing), Optional.empty(), Duration.ZERO, "");
+        return new GateProgress(Collections.nCopies(kinds, nothing), Optional.empty(), Duration.ZERO, "", "");
     }
 
     GateProgress after(Duration at, List<Reading> readings) {
@@ -58,12 +62,15 @@ record GateProgress(List<Measurement> measured, Optional<Duration> firstRead, Du
                 .toList();
         return next.get(0)
                 .vanished(at)
-                .map(version -> new GateProgress(next, firstRead, lastRead, "the data of " + version + " has stopped"))
-                .orElseGet(() -> new GateProgress(next, firstRead.or(() -> Optional.of(at)), at, ""));
+                .map(version ->
+                        new GateProgress(next, firstRead, lastRead, "the data of " + version + " has stopped", ""))
+                .orElseGet(() -> new GateProgress(next, firstRead.or(() -> Optional.of(at)), at, "", ""));
     }
 
-    GateProgress failed(String why) {
-        return new GateProgress(measured, firstRead, lastRead, why);
+    GateProgress failed(Throwable cause) {
+        return cause instanceof HasAdvice error
+                ? new GateProgress(measured, firstRead, lastRead, error.problem(), error.advice())
+                : new GateProgress(measured, firstRead, lastRead, Causes.words(cause), "");
     }
 
     /** @param minimum the count that each version needs */

@@ -138,7 +138,7 @@ final class GateWatch {
 
     private void update(GateProgress next) {
         if (progress.failure().isEmpty() && !next.failure().isEmpty()) {
-            log.accept(next.failure() + "; retrying");
+            log.accept(next.failure() + (next.advice().isEmpty() ? "" : "; " + next.advice()) + "; retrying");
         }
         progress = next;
     }
@@ -149,23 +149,18 @@ final class GateWatch {
             verdict.complete(GateVerdict.misconfigured(cause.getMessage()));
         } else if (cause instanceof IllegalStateException
                 || cause instanceof HttpFailure rejection && rejection.reason() == HttpFailure.Reason.INVALID) {
-            progress = progress.failed(Causes.words(cause));
+            progress = progress.failed(cause);
             unavailable();
         } else {
-            update(progress.failed(Causes.words(cause)));
+            update(progress.failed(cause));
         }
         return !verdict.isDone();
     }
 
     private void unavailable() {
         String why = progress.failure().isEmpty() ? "they were missing for most of the time" : progress.failure();
-        // an error message may end with advice
-        String[] parts = why.split("; ", 2);
         verdict.complete(new GateVerdict(
-                "unavailable",
-                terms.unavailable(),
-                "the counts could not be read: " + parts[0],
-                parts.length > 1 ? parts[1] : ""));
+                "unavailable", terms.unavailable(), "the counts could not be read: " + why, progress.advice()));
     }
 
     /** @param since when the first attempt started */

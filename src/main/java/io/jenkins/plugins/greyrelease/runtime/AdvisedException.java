@@ -1,0 +1,26 @@
+package io.jenkins.plugins.greyrelease.runtime;
+
+/** A state that a person has to correct, with advice on how to do it. */
+public final class AdvisedException extends IllegalStateException implements HasAdvice {
+
+    private static final long serialVersionUID = 1L;
+
+    private final String problem;
+    private final String advice;
+
+    public AdvisedException(String problem, String advice) {
+        super(problem + "; " + advice);
+        this.problem = problem;
+        this.advice = advice;
+    }
+
+    @Override
+    public String problem() {
+        return problem;
+    }
+
+    @Override
+    public String advice() {
+        return advice;
+    }
+}
