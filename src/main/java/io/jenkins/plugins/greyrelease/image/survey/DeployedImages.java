@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.jenkins.plugins.greyrelease.image.Limiter;
 import io.jenkins.plugins.greyrelease.kube.Kind;
+import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.Listing;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
@@ -41,7 +42,13 @@ record DeployedImages(String cluster, List<ContainerImage> uses, Optional<String
                                 member.name(),
                                 found.stream().flatMap(List::stream).toList(),
                                 Optional.empty())
-                        : new DeployedImages(member.name(), List.of(), Optional.of(Causes.words(failure))));
+                        : new DeployedImages(
+                                member.name(),
+                                List.of(),
+                                Optional.of(
+                                        Causes.of(failure) instanceof KubeException kube
+                                                ? kube.words()
+                                                : Causes.words(failure))));
     }
 
     private static List<ContainerImage> of(String cluster, Listing<Deployment> found) {

@@ -65,7 +65,7 @@ final class RegistryQueries {
                 if (failure == null) {
                     answer.complete(found);
                 } else if (isSilence(failure)) {
-                    silent(member.name(), HttpFailure.words(failure));
+                    silent(member.name(), HttpFailure.in(failure).orElseThrow().withoutSystem());
                     answer.completeExceptionally(new SilentException(member.name()));
                 } else {
                     answer.completeExceptionally(failure);
