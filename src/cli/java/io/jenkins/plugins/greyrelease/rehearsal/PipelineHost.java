@@ -27,6 +27,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.step.ExternalServices;
@@ -43,9 +44,11 @@ import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -63,6 +66,7 @@ final class PipelineHost extends StepHost {
     private final RehearsalContext stage;
     private final ApprovalAnswers polling;
     private final Deque<ReleaseEvent> early = new ArrayDeque<>();
+    private final Set<AppKey> leftBehind = new HashSet<>();
     private ReleaseSpec spec;
     private ReleaseJournal.Entry entry;
 
@@ -94,9 +98,14 @@ final class PipelineHost extends StepHost {
     }
 
     @Override
+    public void leftBehind(Set<AppKey> apps) {
+        leftBehind.addAll(apps);
+    }
+
+    @Override
     protected CompletableFuture<StepOutcome> start(TaskRunner work) {
         return work.task() instanceof ClusterFailoverArgs args && args.usesBlock()
-                ? WatchedFailover.start(stage, args, work)
+                ? WatchedFailover.start(stage, args, work, leftBehind)
                 : work.start();
     }
 

@@ -5,21 +5,24 @@ import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import io.jenkins.plugins.greyrelease.rehearsal.invariants.FailoverInvariants;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.step.RefusedException;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** Runs a {@code clusterFailover} step so that the invariants can compare its result with the clusters. */
 final class WatchedFailover {
 
     private WatchedFailover() {}
 
-    static CompletableFuture<StepOutcome> start(RehearsalContext context, ClusterFailoverArgs args, TaskRunner work) {
+    /** @param leftBehind filled by the step before it ends */
+    static CompletableFuture<StepOutcome> start(
+            RehearsalContext context, ClusterFailoverArgs args, TaskRunner work, Set<AppKey> leftBehind) {
         Optional<FailoverInvariants.Command> command = context.invariants()
                 .failovers()
                 .flatMap(invariants -> scope(context.fleet(), args)
@@ -31,10 +34,7 @@ final class WatchedFailover {
         return work.start()
                 .whenComplete((outcome, bug) -> command.ifPresent(started -> {
                     if (bug == null && outcome.status() == StepOutcome.Status.SUCCESS) {
-                        started.succeeded(Stream.of("refused", "staying")
-                                .flatMap(key -> ((List<?>) outcome.result().get(key)).stream())
-                                .map(String::valueOf)
-                                .toList());
+                        started.succeeded(leftBehind);
                     } else {
                         started.ended();
                     }

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.failover;
 import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The planned destination of each app.
@@ -11,19 +12,27 @@ import java.util.Map;
  * @param refused apps that cannot move
  * @param arrived apps that already run in the destination, and have nothing left to move
  * @param staying workloads that the failover leaves where they are, one line for each
+ * @param leftBehind the selected apps among {@code refused} and {@code staying}
  * @param remarks assumptions and warnings
  */
 public record FailoverPlan(
-        List<Move> moves, List<Refusal> refused, List<AppKey> arrived, List<String> staying, List<String> remarks) {
+        List<Move> moves,
+        List<Refusal> refused,
+        List<AppKey> arrived,
+        List<String> staying,
+        Set<AppKey> leftBehind,
+        List<String> remarks) {
 
     /** Nothing could be planned. */
-    static final FailoverPlan NOTHING = new FailoverPlan(List.of(), List.of(), List.of(), List.of(), List.of());
+    static final FailoverPlan NOTHING =
+            new FailoverPlan(List.of(), List.of(), List.of(), List.of(), Set.of(), List.of());
 
     public FailoverPlan {
         moves = List.copyOf(moves);
         refused = List.copyOf(refused);
         arrived = List.copyOf(arrived);
         staying = List.copyOf(staying);
+        leftBehind = Set.copyOf(leftBehind);
         remarks = List.copyOf(remarks);
     }
 

@@ -134,7 +134,9 @@ final class PlanBuilder {
         moves.sort(Comparator.comparingInt((Move move) -> -move.priority())
                 .thenComparing(Move::app)
                 .thenComparing(Move::giver));
-        return new FailoverPlan(moves, refused, arrived, staying, List.copyOf(remarks));
+        Set<AppKey> leftBehind = new TreeSet<>(misplaced);
+        refused.forEach(refusal -> leftBehind.add(refusal.app()));
+        return new FailoverPlan(moves, refused, arrived, staying, leftBehind, List.copyOf(remarks));
     }
 
     private boolean runsInReceiver(AppKey app) {

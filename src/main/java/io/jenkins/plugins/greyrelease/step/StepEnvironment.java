@@ -15,12 +15,14 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import io.jenkins.plugins.greyrelease.release.Releases.IfBusy;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseOrigin;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -56,6 +58,9 @@ public interface StepEnvironment {
 
     /** Shows the state of a failover's moves on the page of the run, if the run has a page. */
     default void moves(List<MoveProgress> moves) {}
+
+    /** Receives the selected apps that a failover reports as not moved, just before the step ends. */
+    default void leftBehind(Set<AppKey> apps) {}
 
     /** The clusters. */
     Fleet fleet();

@@ -6,8 +6,10 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Patch;
 import io.jenkins.plugins.greyrelease.rehearsal.invariants.Violation;
 import io.jenkins.plugins.greyrelease.release.Rig;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Each failover invariant reports the writes that it forbids. */
@@ -66,7 +68,7 @@ class FailoverInvariantsTest {
                 .failovers()
                 .orElseThrow()
                 .start(List.of("east"), List.of("north"), app -> true, false)
-                .succeeded(List.of("shop/cart-web: it stays"));
+                .succeeded(Set.of(new AppKey("shop", "cart-web")));
 
         assertThat(violated()).containsExactly("failover-reported", "failover-reported");
     }

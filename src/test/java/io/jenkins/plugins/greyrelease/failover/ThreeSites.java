@@ -11,6 +11,7 @@ import io.jenkins.plugins.greyrelease.kube.fleet.Fleet;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetMember;
 import io.jenkins.plugins.greyrelease.rehearsal.invariants.FailoverInvariants;
 import io.jenkins.plugins.greyrelease.release.Rig;
+import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
@@ -28,6 +29,7 @@ import io.jenkins.plugins.greyrelease.step.failover.ClusterFailoverArgs;
 import io.jenkins.plugins.greyrelease.step.hpa.HpaPolicyArgs;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +56,7 @@ public final class ThreeSites {
     private FailoverInvariants invariants;
 
     /** A step, in a process of its own. */
-    public record Run(ControllerProcess process, CompletableFuture<StepOutcome> outcome) {
+    public record Run(ControllerProcess process, CompletableFuture<StepOutcome> outcome, Set<AppKey> leftBehind) {
         boolean isOver() {
             return outcome.isDone() || !process.alive();
         }
@@ -111,10 +113,7 @@ public final class ThreeSites {
             process.onDeath(() -> rig.time.after(Duration.ofSeconds(30), command::ended));
             run.outcome().thenAccept(outcome -> {
                 if (outcome.status() == Status.SUCCESS) {
-                    command.succeeded(Stream.of("refused", "staying")
-                            .flatMap(key -> ((List<?>) outcome.result().getOrDefault(key, List.of())).stream())
-                            .map(String::valueOf)
-                            .toList());
+                    command.succeeded(run.leftBehind());
                 } else {
                     command.ended();
                 }
@@ -132,7 +131,13 @@ public final class ThreeSites {
     private Run step(ControllerProcess process, StepTask task, String title) {
         String prefix = "#" + log.size() + " ";
         note(prefix + title);
+        Set<AppKey> leftBehind = new HashSet<>();
         FakeHost host = new FakeHost(fleet(process), process.scheduler(rig.time)) {
+            @Override
+            public void leftBehind(Set<AppKey> apps) {
+                leftBehind.addAll(apps);
+            }
+
             @Override
             public void log(String line) {
                 note(prefix + line);
@@ -151,7 +156,7 @@ public final class ThreeSites {
         process.onDeath(() -> note(prefix + "killed"));
         CompletableFuture<StepOutcome> outcome = new TaskRunner(task, host, TaskRunner.Rules.NONE).start();
         outcome.thenAccept(end -> note(prefix + end.status() + " " + end.message()));
-        return new Run(process, outcome);
+        return new Run(process, outcome, leftBehind);
     }
 
     private Fleet fleet(ControllerProcess process) {

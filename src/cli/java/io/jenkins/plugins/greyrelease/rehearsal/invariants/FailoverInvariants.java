@@ -73,8 +73,9 @@ public final class FailoverInvariants {
     public Command start(List<String> from, List<String> to, Predicate<AppKey> selected, boolean isReturn) {
         Command command = new Command(isReturn ? to : from, isReturn ? from : to, isReturn);
         namespaces.forEach((namespace, apps) -> apps.forEach((name, app) -> {
-            if (selected.test(new AppKey(namespace, name))) {
-                command.select(app);
+            AppKey key = new AppKey(namespace, name);
+            if (selected.test(key)) {
+                command.select(key, app);
             }
         }));
         running.add(command);
@@ -93,7 +94,7 @@ public final class FailoverInvariants {
         private final List<Selected> selected = new ArrayList<>();
 
         /** @param hadWork whether the app had pods to move or to return when the command started */
-        private record Selected(MovedApp app, int disturbances, boolean hadWork) {}
+        private record Selected(AppKey key, MovedApp app, int disturbances, boolean hadWork) {}
 
         private Command(List<String> givers, List<String> receivers, boolean isReturn) {
             this.givers = givers;
@@ -101,8 +102,9 @@ public final class FailoverInvariants {
             this.isReturn = isReturn;
         }
 
-        private void select(MovedApp app) {
-            selected.add(new Selected(app, app.disturbances(), !withWork(app).isEmpty()));
+        private void select(AppKey key, MovedApp app) {
+            selected.add(
+                    new Selected(key, app, app.disturbances(), !withWork(app).isEmpty()));
         }
 
         private List<String> withWork(MovedApp app) {
@@ -116,15 +118,13 @@ public final class FailoverInvariants {
         /**
          * The command has reported success.
          *
-         * @param exceptions its lines about apps that have not moved; each starts with {@code namespace/name}
+         * @param exceptions the apps that it has reported as not moved
          */
-        public void succeeded(List<String> exceptions) {
+        public void succeeded(Set<AppKey> exceptions) {
             ended();
             for (Selected each : selected) {
                 MovedApp app = each.app();
-                boolean isExcepted = exceptions.stream()
-                        .anyMatch(line -> line.startsWith(app.title() + " ") || line.startsWith(app.title() + ":"));
-                if (!isExcepted && app.disturbances() == each.disturbances()) {
+                if (!exceptions.contains(each.key()) && app.disturbances() == each.disturbances()) {
                     check(app, each.hadWork());
                 }
             }

@@ -46,9 +46,11 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
 
     @Override
     public CompletableFuture<StepOutcome> start() {
-        return failover.start()
-                .thenApply(result -> new StepOutcome(
-                        status(result.outcome()), result.reason(), map(result), result.outcome() == Outcome.OPEN));
+        return failover.start().thenApply(result -> {
+            host.leftBehind(result.plan().leftBehind());
+            return new StepOutcome(
+                    status(result.outcome()), result.reason(), map(result), result.outcome() == Outcome.OPEN);
+        });
     }
 
     @Override
