@@ -6,34 +6,40 @@ import java.util.List;
 public final class BadArgumentsException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final transient List<String> problems;
-    private final transient List<String> misplaced;
+    private final transient List<Problem> problems;
+    private final transient List<Problem> misplaced;
 
     /**
      * @param what whose arguments they are
      * @param problems at least one
      */
     public BadArgumentsException(String what, List<String> problems) {
-        this(what, problems, List.of());
+        this(what, problems.stream().map(Problem::of).toList(), List.of());
     }
 
     /** @param misplaced those of the problems that {@link Problems#misplaced} noted */
-    BadArgumentsException(String what, List<String> problems, List<String> misplaced) {
+    BadArgumentsException(String what, List<Problem> problems, List<Problem> misplaced) {
         super(
                 problems.size() == 1
-                        ? what + ": " + problems.get(0)
-                        : what + ": " + problems.size() + " problems\n  - " + String.join("\n  - ", problems));
+                        ? what + ": " + problems.get(0).text()
+                        : what + ": " + problems.size() + " problems\n  - "
+                                + String.join("\n  - ", Problem.texts(problems)));
         this.problems = List.copyOf(problems);
         this.misplaced = List.copyOf(misplaced);
     }
 
     /** Each problem by itself. */
     public List<String> problems() {
+        return Problem.texts(problems);
+    }
+
+    /** Each problem with its parameter and value. */
+    public List<Problem> details() {
         return problems;
     }
 
     /** Without the problems that arguments have only together with others. */
-    public List<String> problemsAlone() {
+    public List<Problem> problemsAlone() {
         return problems.stream().filter(each -> !misplaced.contains(each)).toList();
     }
 }

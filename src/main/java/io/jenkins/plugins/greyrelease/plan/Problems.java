@@ -6,8 +6,8 @@ import java.util.List;
 
 /** Collects everything that is wrong with a set of arguments, so that it is said once and whole. Not thread-safe. */
 public final class Problems {
-    private final List<String> found = new ArrayList<>();
-    private final List<String> misplaced = new ArrayList<>();
+    private final List<Problem> found = new ArrayList<>();
+    private final List<Problem> misplaced = new ArrayList<>();
 
     /**
      * Notes a bad argument.
@@ -17,30 +17,33 @@ public final class Problems {
      * @param allowed what would be right
      */
     public void bad(String parameter, @CheckForNull Object value, String allowed) {
-        String given = value == null ? "" : (value instanceof String ? "'" + value + "'" : value) + ": ";
-        found.add(parameter + ": " + given + allowed);
+        add(new Problem(parameter, value, allowed, List.of()));
     }
 
     /** As {@link #bad}, for an argument that is right by itself but not together with the others. */
-    public void misplaced(String parameter, Object value, String allowed) {
-        bad(parameter, value, allowed);
-        misplaced.add(found.get(found.size() - 1));
-    }
-
-    /** The same, as a whole sentence. */
-    public void misplaced(String problem) {
+    public void misplaced(Problem problem) {
         add(problem);
         misplaced.add(problem);
     }
 
+    /** Adds a problem. */
+    public void add(Problem problem) {
+        found.add(problem);
+    }
+
+    /** Adds the problems of another collector. */
+    public void addAll(Problems others) {
+        found.addAll(others.found);
+    }
+
     /** Notes anything else that is wrong, in a whole sentence. */
     public void add(String problem) {
-        found.add(problem);
+        add(Problem.of(problem));
     }
 
     /** What was noted so far, in order. */
     public List<String> found() {
-        return List.copyOf(found);
+        return Problem.texts(found);
     }
 
     /** Whether nothing is wrong. */

@@ -1,10 +1,12 @@
 package io.jenkins.plugins.greyrelease.step;
 
+import io.jenkins.plugins.greyrelease.plan.Problem;
 import io.jenkins.plugins.greyrelease.plan.Problems;
 import io.jenkins.plugins.greyrelease.runtime.ProcessNames;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads the arguments of one step call one by one. Problems are collected, so that one error reports them all. A null
@@ -26,17 +28,16 @@ public final class ArgumentReader {
         given.keySet().stream().filter(n -> !spec.names().contains(n)).forEach(this::unknown);
         spec.parameters().stream()
                 .filter(p -> p.isRequired() && !has(p))
-                .forEach(
-                        p -> problems.add(p.name() + ": is missing; " + p.type().words() + " is needed"));
+                .forEach(p -> problem(p, "is missing; " + p.type().words() + " is needed"));
         spec.names().forEach(this::refuse);
     }
 
     private void refuse(String name) {
         if (given.get(name) instanceof PipelineValues.Refused refused) {
-            problems.add(name + ": " + refused.problem());
+            problems.bad(name, null, refused.problem());
             given.remove(name);
         } else if (String.valueOf(given.get(name)).length() > MAX_LENGTH) {
-            problems.add(name + ": is too long; an argument may have at most " + MAX_LENGTH + " characters");
+            problems.bad(name, null, "is too long; an argument may have at most " + MAX_LENGTH + " characters");
             given.remove(name);
         }
     }
@@ -71,18 +72,31 @@ public final class ArgumentReader {
     }
 
     /** Adds a problem with one argument. */
-    public void bad(Parameter<?> parameter, String allowed) {
-        argument(parameter).bad(allowed);
+    public void bad(Parameter<?> parameter, String allowed, Parameter<?>... mentioned) {
+        problems.add(describe(parameter, value(parameter), allowed, mentioned));
     }
 
     /** Adds a problem with an argument that is right by itself but not together with the others. */
-    public void misplaced(Parameter<?> parameter, String allowed) {
-        problems.misplaced(parameter.name(), value(parameter), allowed);
+    public void misplaced(Parameter<?> parameter, String allowed, Parameter<?>... mentioned) {
+        problems.misplaced(describe(parameter, value(parameter), allowed, mentioned));
     }
 
     /** The same, as a whole sentence. */
     public void misplaced(String sentence) {
-        problems.misplaced(sentence);
+        problems.misplaced(Problem.of(sentence));
+    }
+
+    /** Like {@link #bad}, but does not show the value. The text has a placeholder for each mentioned parameter. */
+    public void problem(Parameter<?> parameter, String text, Parameter<?>... mentioned) {
+        problems.add(describe(parameter, null, text, mentioned));
+    }
+
+    private static Problem describe(Parameter<?> parameter, Object value, String text, Parameter<?>... mentioned) {
+        return new Problem(
+                parameter.name(),
+                value,
+                text,
+                Stream.of(mentioned).map(Parameter::name).toList());
     }
 
     /** Adds a problem with a combination of arguments. */
@@ -96,7 +110,7 @@ public final class ArgumentReader {
      * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with all problems
      */
     public void end() {
-        last.found().forEach(problems::add);
+        problems.addAll(last);
         problems.throwIfAny(spec.name());
     }
 }

@@ -200,14 +200,14 @@ public record ManualApprovalArgs(
         }
         if (length.isEmpty()) {
             if (!reader.has(WINDOW_LENGTH)) {
-                reader.problem("windowLength: is missing; the 'window' needs a length, such as '8h'");
+                reader.problem(WINDOW_LENGTH, "is missing; the 'window' needs a length, such as '8h'");
             }
             return Optional.empty();
         }
         try {
             return Optional.of(ApprovalWindow.of(rule.get(), length.get(), zone));
         } catch (IllegalArgumentException e) {
-            reader.problem("window: " + e.getMessage());
+            reader.problem(WINDOW, e.getMessage());
             return Optional.empty();
         }
     }

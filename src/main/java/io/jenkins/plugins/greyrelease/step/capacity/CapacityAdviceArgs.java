@@ -97,7 +97,7 @@ public record CapacityAdviceArgs(
         List<String> files = reader.get(REPORT);
         Optional<String> app = reader.find(APPLY);
         if (app.isPresent() && !files.isEmpty()) {
-            reader.misplaced(REPORT, "does not go together with 'apply'; call the step once for each");
+            reader.misplaced(REPORT, "does not go together with {0}; call the step once for each", APPLY);
         }
         reader.get(ProposedRelease.BATCHES);
         String namespace = reader.get(ProposedRelease.NAMESPACE);

@@ -1,6 +1,7 @@
 package io.jenkins.plugins.greyrelease.step.catalog;
 
 import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
+import io.jenkins.plugins.greyrelease.plan.Problem;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,8 @@ public final class StepArguments {
         } catch (BadArgumentsException e) {
             // whether it goes together with others shows only where all of them are known
             return e.problemsAlone().stream()
-                    .filter(problem -> problem.startsWith(name + ": "))
+                    .filter(problem -> problem.parameter().equals(name))
+                    .map(Problem::text)
                     .toList();
         }
     }

@@ -64,7 +64,7 @@ public record GateTerms(
             reader.bad(EVERY, "must be a second or more");
         }
         if (terms.measure.compareTo(terms.every) < 0) {
-            reader.bad(MEASURE, "must not be shorter than 'every', which is " + terms.every.toSeconds() + " s");
+            reader.bad(MEASURE, "must not be shorter than {0}, which is " + terms.every.toSeconds() + " s", EVERY);
         }
         return terms;
     }

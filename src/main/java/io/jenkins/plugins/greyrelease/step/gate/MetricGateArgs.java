@@ -157,11 +157,11 @@ public record MetricGateArgs(
         for (Parameter<String> parameter : List.of(REQUESTS, BAD)) {
             String counter = reader.get(parameter);
             String allowed = "must be a counter with " + placeholder + " among its matchers, such as my_total{"
-                    + placeholder + "}. Specify 'requests' and 'bad' together";
+                    + placeholder + "}. Specify {0} and {1} together";
             if (!byService && counter.contains(CountedRequests.SERVICES) && !counter.contains(placeholder)) {
-                reader.misplaced(parameter, allowed);
+                reader.misplaced(parameter, allowed, REQUESTS, BAD);
             } else if (!counter.contains(placeholder)) {
-                reader.bad(parameter, allowed);
+                reader.bad(parameter, allowed, REQUESTS, BAD);
             }
         }
         return own;

@@ -192,7 +192,7 @@ public record HpaPolicyArgs(HpaPolicy policy, List<String> clusters, Shrink shri
         try {
             metrics.add(parser.apply(text));
         } catch (IllegalArgumentException e) {
-            reader.problem(parameter.name() + ": " + e.getMessage());
+            reader.problem(parameter, e.getMessage());
         }
     }
 }

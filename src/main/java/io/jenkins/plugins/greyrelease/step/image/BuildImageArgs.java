@@ -140,8 +140,10 @@ public record BuildImageArgs(AppImageBuild.Request request, Optional<String> reg
     private static void refuseBases(ArgumentReader reader, AppImageBuild.Request request, Optional<String> registry) {
         String repository = ImageDestination.path(registry, request.app());
         BaseImages.type(repository)
-                .ifPresent(type -> reader.problem("app: " + repository + " is where the base images of type '" + type
-                        + "' are, and those are built by buildBaseImage; give the application another name"));
+                .ifPresent(type -> reader.problem(
+                        APP,
+                        repository + " is where the base images of type '" + type
+                                + "' are, and those are built by buildBaseImage; give the application another name"));
     }
 
     private static Stands stands(ArgumentReader reader) {

@@ -293,8 +293,9 @@ public record CanaryBatchArgs(
         }
         boolean goesOn = failures.onFailure() == OnFailure.CONTINUE;
         if (goesOn && failures.maxFailedClusters() == 0) {
-            reader.problem("maxFailedClusters: is 0; onFailure: 'continue' needs the number of clusters that may fail,"
-                    + " from 1");
+            reader.problem(
+                    MAX_FAILED_CLUSTERS,
+                    "is 0; onFailure: 'continue' needs the number of clusters that may fail," + " from 1");
         } else if (!goesOn && failures.maxFailedClusters() > 0) {
             reader.misplaced(MAX_FAILED_CLUSTERS, "is only for onFailure: 'continue'");
         }
@@ -310,22 +311,29 @@ public record CanaryBatchArgs(
             reader.problem("image, manifest: both are given; give the one that says what is new");
         } else if (Stream.of(IMAGE, MANIFEST, ConfigArgument.PARAMETER, PatchArgument.PARAMETER)
                 .noneMatch(reader::has)) {
-            reader.problem("image: is missing; give 'image', or 'manifest' if more than the image changes, 'config' for"
-                    + " new configuration, 'patch' for other fields of the pods");
+            reader.problem(
+                    IMAGE,
+                    "is missing; give {0}, or {1} if more than the image changes, {2} for new configuration, {3} for"
+                            + " other fields of the pods",
+                    IMAGE,
+                    MANIFEST,
+                    ConfigArgument.PARAMETER,
+                    PatchArgument.PARAMETER);
         }
         if (reader.has(PatchArgument.PARAMETER) && reader.has(MANIFEST)) {
             reader.misplaced(
-                    PatchArgument.PARAMETER, "does not go together with 'manifest'; write it into the manifest");
+                    PatchArgument.PARAMETER, "does not go together with {0}; write it into the manifest", MANIFEST);
         }
         if (reader.has(CONTAINER) && reader.has(MANIFEST)) {
-            reader.misplaced(CONTAINER, "is only for 'image'; a manifest says itself what changes");
+            reader.misplaced(CONTAINER, "is only for {0}; a manifest says itself what changes", IMAGE);
         } else if (reader.has(CONTAINER)
                 && !reader.has(IMAGE)
                 && config.filter(each -> each.place().mountPath().isEmpty()).isPresent()) {
             reader.misplaced(
                     CONTAINER,
-                    "is only for 'image', and for 'config' with a mountPath; the template says who reads the"
-                            + " configuration");
+                    "is only for {0}, and for {1} with a mountPath; the template says who reads the configuration",
+                    IMAGE,
+                    ConfigArgument.PARAMETER);
         }
     }
 

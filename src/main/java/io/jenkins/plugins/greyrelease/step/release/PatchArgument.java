@@ -91,7 +91,8 @@ public sealed interface PatchArgument {
             return Optional.of(new Advised(advice));
         }
         reader.problem(
-                PARAMETER.name() + ": " + AdvisedPatch.KEY + " must apply to the app that is released. Use the step"
+                PARAMETER,
+                AdvisedPatch.KEY + " must apply to the app that is released. Use the step"
                         + " capacityAdvice(apply: 'namespace/app') instead");
         return Optional.empty();
     }

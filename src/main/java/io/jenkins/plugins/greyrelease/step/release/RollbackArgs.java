@@ -108,7 +108,7 @@ public record RollbackArgs(
             reader.misplaced(CanaryBatchArgs.MAX_PARALLEL, CanaryBatchArgs.ONLY_IN_SEQUENCE);
         }
         if (reader.has(TO) && reader.has(RELEASE)) {
-            reader.misplaced(RELEASE, "cannot be combined with 'to'; give one of them");
+            reader.misplaced(RELEASE, "cannot be combined with {0}; give one of them", TO);
         }
         reader.end();
         return args;

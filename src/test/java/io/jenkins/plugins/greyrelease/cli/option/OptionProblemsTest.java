@@ -27,6 +27,12 @@ class OptionProblemsTest {
     }
 
     @Test
+    void mentionedParametersAreNamedAsOptions() {
+        assertThat(complaint("run", "--app", "shop/cart", "--batches", "rest"))
+                .startsWith("grey: --image is missing; give --image, or --manifest if more than the image changes");
+    }
+
+    @Test
     void severalStandBelowEachOther() {
         assertThat(complaint("failover", "--from", "gd9-a")).isEqualToNormalizingNewlines("""
                         grey: 2 problems
