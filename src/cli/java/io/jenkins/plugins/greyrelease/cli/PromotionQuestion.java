@@ -5,6 +5,7 @@ import io.jenkins.plugins.greyrelease.cli.live.LiveSession;
 import io.jenkins.plugins.greyrelease.release.fleet.ReleaseForecast;
 import io.jenkins.plugins.greyrelease.release.remote.ReleasesUnderWay;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -42,7 +43,7 @@ final class PromotionQuestion {
             ReleaseForecast found = asked.get(LONGEST_SECONDS, TimeUnit.SECONDS);
             List<String> left = found.checksLeft();
             if (found.plan().isEmpty()) {
-                return unknown + ": " + String.join("; ", found.problems());
+                return unknown + ": " + Message.list(found.problems());
             }
             return left.isEmpty() ? "All batches were checked." : "Not checked then:\n  " + String.join("\n  ", left);
         } catch (TimeoutException e) {

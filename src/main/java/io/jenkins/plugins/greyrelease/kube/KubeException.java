@@ -87,7 +87,7 @@ public final class KubeException extends RuntimeException {
 
     /** The message with a code. */
     public Message message() {
-        return Message.of("release.in-cluster", "cluster {0}: {1}", cluster, words());
+        return Message.inCluster(cluster, words());
     }
 
     private static String words(String doing, int status, String answer) {

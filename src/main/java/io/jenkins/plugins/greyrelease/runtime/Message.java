@@ -108,6 +108,20 @@ public record Message(String code, List<Message> args, String text) {
         return Message.of("list", "{0}; {1}", list(parts.subList(0, half)), list(parts.subList(half, parts.size())));
     }
 
+    /** Joins messages with line breaks; see {@link #list}. */
+    public static Message lines(List<Message> parts) {
+        if (parts.size() < 2) {
+            return list(parts);
+        }
+        int half = parts.size() / 2;
+        return Message.of("lines", "{0}\n{1}", lines(parts.subList(0, half)), lines(parts.subList(half, parts.size())));
+    }
+
+    /** A problem of one cluster. */
+    public static Message inCluster(String cluster, Object problem) {
+        return Message.of("release.in-cluster", "cluster {0}: {1}", cluster, problem);
+    }
+
     /** This message, followed by a colon and the detail unless that is empty. */
     public Message with(Message detail) {
         return detail.isEmpty() ? this : Message.of("approval.with-state", "{0}: {1}", this, detail);

@@ -1,33 +1,36 @@
 package io.jenkins.plugins.greyrelease.cli.live;
 
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Problems of clusters, each said once: forty clusters often have the same one. */
 public final class AlikeProblems {
-    private static final Pattern OF_CLUSTER = Pattern.compile("cluster ([^ :]+): (.*)", Pattern.DOTALL);
-
     private AlikeProblems() {}
 
     /** The same for problems that stand on lines of their own. */
-    static String joined(String problems) {
-        return String.join("\n", joined(problems.lines().toList()));
+    static String joined(Message problems) {
+        return String.join("\n", joined(lines(problems).toList()));
+    }
+
+    private static Stream<Message> lines(Message message) {
+        return message.code().equals("lines")
+                ? message.args().stream().flatMap(AlikeProblems::lines)
+                : Stream.of(message);
     }
 
     /** {@code clusters gd9-a, gd9-b: no answer} instead of one problem for each; others stay as they are. */
-    public static List<String> joined(List<String> problems) {
+    public static List<String> joined(List<Message> problems) {
         Map<String, List<String>> clusters = new LinkedHashMap<>();
-        for (String problem : problems) {
-            Matcher matcher = OF_CLUSTER.matcher(problem);
-            if (matcher.matches()) {
-                clusters.computeIfAbsent(matcher.group(2), none -> new ArrayList<>())
-                        .add(matcher.group(1));
+        for (Message problem : problems) {
+            if (problem.code().equals("release.in-cluster")) {
+                clusters.computeIfAbsent(problem.arg(1).text(), none -> new ArrayList<>())
+                        .add(problem.arg(0).text());
             } else {
-                clusters.put(problem, List.of());
+                clusters.putIfAbsent(problem.text(), new ArrayList<>());
             }
         }
         return clusters.entrySet().stream()

@@ -144,7 +144,7 @@ public final class ReleaseDriver {
             err.println("grey: nothing was changed"
                     + (known
                             ? ""
-                            : ": " + LocalTimes.in(ZoneId.systemDefault(), AlikeProblems.joined(outcome.message()))));
+                            : ": " + LocalTimes.in(ZoneId.systemDefault(), AlikeProblems.joined(outcome.reason()))));
         }
         err.flush();
         report.ifPresent(page -> page.write(

@@ -3,6 +3,7 @@ package io.jenkins.plugins.greyrelease.cli.live;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseEvent.Kind;
 import io.jenkins.plugins.greyrelease.release.state.CommandAnswer;
+import io.jenkins.plugins.greyrelease.release.state.CommandLabel;
 import io.jenkins.plugins.greyrelease.runtime.LocalTimes;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
@@ -113,13 +114,14 @@ public final class ReleaseLines {
     /** The record keeps a command as its label has it: {@code pause.x7f2k.alice}. */
     private static String words(ReleaseEvent event) {
         Message message = event.message();
-        String[] label = message.arg(0).text().split("\\.", 3);
         String text = message.text();
         if (message.code().equals("event.refused")) {
-            text = text.replace(
-                    message.arg(0).text(), AlikeProblems.joined(message.arg(0).text()));
-        } else if (message.code().equals(CommandAnswer.CODE) && label.length == 3) {
-            text = label[2] + " asked for '" + label[0] + "': " + message.arg(1);
+            text = "refused: " + AlikeProblems.joined(message.arg(0));
+        } else if (message.code().equals(CommandAnswer.CODE)) {
+            text = CommandLabel.read(message.arg(0).text())
+                    .map(label ->
+                            label.by() + " asked for '" + CommandLabel.word(label.command()) + "': " + message.arg(1))
+                    .orElse(text);
         }
         return LocalTimes.in(ZoneId.systemDefault(), text);
     }

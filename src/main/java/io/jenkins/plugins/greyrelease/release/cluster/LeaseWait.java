@@ -142,7 +142,7 @@ final class LeaseWait {
                 .thenAccept(words -> serial.execute(() -> {
                     if (!over) {
                         occupied = true;
-                        listener.occupied(words);
+                        listener.occupied(words.text());
                     }
                 }));
     }

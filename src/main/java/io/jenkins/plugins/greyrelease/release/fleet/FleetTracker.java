@@ -264,7 +264,7 @@ final class FleetTracker {
             if (state.intent() == Intent.BACK) {
                 publisher.say(Kind.PAUSED, cluster, 0, failed.message());
             } else {
-                reason = Message.of("release.in-cluster", "cluster {0}: {1}", cluster, failed.message());
+                reason = Message.inCluster(cluster, failed.message());
                 publisher.say(Kind.CHECK_FAILED, cluster, batch(goal), failed.message());
                 turn(FleetDecision.failed(state, cluster, spec.failures().onFailure()));
             }

@@ -19,6 +19,7 @@ import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategies;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import io.jenkins.plugins.greyrelease.runtime.ProcessProof;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.util.List;
@@ -52,7 +53,7 @@ public record ReleaseForecast(
         List<String> unproven,
         List<String> checksLeft,
         List<String> already,
-        List<String> problems,
+        List<Message> problems,
         boolean answered,
         Map<String, RunningVersion> running) {
     public ReleaseForecast {
@@ -164,7 +165,7 @@ public record ReleaseForecast(
                 .toList();
     }
 
-    private static ReleaseForecast refused(List<String> problems, boolean answered) {
+    private static ReleaseForecast refused(List<Message> problems, boolean answered) {
         return new ReleaseForecast(
                 Optional.empty(),
                 "",

@@ -147,10 +147,10 @@ final class ReleaseOpener {
 
     private void opened(ReleaseStart.Result result, IfBusyChoice choice) {
         if (result instanceof ReleaseStart.Result.Refused refused) {
-            refused(String.join("\n", refused.problems()));
+            refused(Message.lines(refused.problems()));
         } else if (result instanceof ReleaseStart.Result.Gone) {
             gone = true;
-            refused("no release of the app is under way any more");
+            refused(Message.plain("no release of the app is under way any more"));
         } else if (result instanceof ReleaseStart.Result.Unanswered unanswered) {
             again(unanswered, choice);
         } else if (result instanceof ReleaseStart.Result.Missed missed) {
@@ -167,7 +167,7 @@ final class ReleaseOpener {
                                 + " is under way; it is superseded: rolled back first");
                 takeBack(busy.release(), spec, IfBusyChoice.TAKE_BACK, choice);
             } else {
-                door.refuse(String.join("\n", busy.problems()));
+                door.refuse(Message.lines(busy.problems()));
             }
         } else {
             door.begin((ReleaseStart.Result.Open) result, choice);
@@ -178,7 +178,7 @@ final class ReleaseOpener {
      * Refuses the release, but first deletes Leases of a process that died before it changed anything: nobody else
      * would.
      */
-    private void refused(String why) {
+    private void refused(Message why) {
         LeaseCleanup.sweep(spec, engine, serial)
                 .whenComplete((done, failure) -> serial.execute(() -> door.refuse(why)));
     }
@@ -188,16 +188,17 @@ final class ReleaseOpener {
      * {@link #MOST_OPENINGS} times. A rollback begins after the second try, without the clusters that do not answer.
      */
     private void again(ReleaseStart.Result.Unanswered unanswered, IfBusyChoice choice) {
-        String problems = String.join("; ", unanswered.problems());
+        String problems = Message.list(unanswered.problems()).text();
         if (early.stopped() && !unanswered.underWay()) {
             door.refuse(Message.of("status.stopped-early", "stopped by {0} before anything was changed", early.by()));
             return;
         }
         if (!unanswered.underWay() && ++opened >= MOST_OPENINGS) {
             unanswered.clusters().forEach(cluster -> abandoned.put(cluster, "the release did not start"));
-            refused("asked " + MOST_OPENINGS + " times, and a cluster still does not answer as it should: " + problems
-                    + ". This run has changed nothing. Mend the cluster or leave it out, then run again; a release"
-                    + " that an earlier run has left there then goes on");
+            refused(Message.plain(
+                    "asked " + MOST_OPENINGS + " times, and a cluster still does not answer as it should: " + problems
+                            + ". This run has changed nothing. Mend the cluster or leave it out, then run again; a release"
+                            + " that an earlier run has left there then goes on"));
             return;
         }
         boolean returns = spec.change() instanceof Change.Earlier

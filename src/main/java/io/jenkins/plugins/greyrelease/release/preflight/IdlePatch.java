@@ -10,6 +10,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.release.state.ReleaseSpecJson;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,8 @@ final class IdlePatch {
                         .toList())
                 .thenApply(released -> released.contains(true)
                         ? Optional.empty()
-                        : Optional.of(new Result.Refused(List.of("patch: changes nothing: the pod template of "
-                                + spec.app() + " has all of it in every cluster"))));
+                        : Optional.of(
+                                new Result.Refused(List.of(Message.plain("patch: changes nothing: the pod template of "
+                                        + spec.app() + " has all of it in every cluster")))));
     }
 }

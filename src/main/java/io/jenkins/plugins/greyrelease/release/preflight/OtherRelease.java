@@ -12,6 +12,7 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseOrigin;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.template.RequestedTemplate;
 import io.jenkins.plugins.greyrelease.release.workload.PreflightResult;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -50,12 +51,12 @@ public final class OtherRelease {
     }
 
     /** The description for each cluster that is in another release, by its name. Never fails. */
-    static CompletableFuture<Map<String, String>> words(
+    static CompletableFuture<Map<String, Message>> words(
             Map<String, FleetMember> clusters,
             ReleaseSpec spec,
             List<PreflightResult.InProgress> others,
             ProcessContext engine) {
-        CompletableFuture<Map<String, String>> all = CompletableFuture.completedFuture(new TreeMap<>());
+        CompletableFuture<Map<String, Message>> all = CompletableFuture.completedFuture(new TreeMap<>());
         for (PreflightResult.InProgress busy : others) {
             FleetMember member = clusters.get(busy.cluster());
             ReleaseSpec here = engine.supply().in(member.spec(), spec);
@@ -70,7 +71,7 @@ public final class OtherRelease {
     }
 
     /** Never fails: what cannot be read is left out. */
-    public CompletableFuture<String> words() {
+    public CompletableFuture<Message> words() {
         String release = Workloads.label(stable, ReleaseLabels.RELEASE);
         CompletableFuture<String> origin = ReleaseOrigin.find(cluster, asked.namespace(), asked.app(), release)
                 .thenApply(found -> found.map(each -> ", " + each.words()).orElse(""))
@@ -81,11 +82,13 @@ public final class OtherRelease {
                 .exceptionally(failure -> Optional.empty());
         return origin.thenCombine(driver, (begun, drives) -> {
             boolean left = drives.filter(String::isEmpty).isPresent();
-            return "cluster " + cluster.name() + ": release " + release + " of " + asked.app() + " is under way" + begun
-                    + (left
-                            ? ", and nobody drives it"
-                            : drives.map(each -> ", driven by " + each).orElse("")) + ". "
-                    + advice(left);
+            return Message.inCluster(
+                    cluster.name(),
+                    "release " + release + " of " + asked.app() + " is under way" + begun
+                            + (left
+                                    ? ", and nobody drives it"
+                                    : drives.map(each -> ", driven by " + each).orElse("")) + ". "
+                            + advice(left));
         });
     }
 

@@ -179,7 +179,7 @@ public final class PreflightAnswers {
      * @param fleet the clusters that there are
      * @param hasBegun whether the release is known to have begun
      */
-    Optional<Result> obstacle(Function<InProgress, String> other, Fleet fleet, boolean hasBegun) {
+    Optional<Result> obstacle(Function<InProgress, Message> other, Fleet fleet, boolean hasBegun) {
         if (underWay.isEmpty() && !missed.isEmpty()) {
             String release = release(missed.get(0));
             return Optional.of(new Result.Missed(
@@ -212,19 +212,19 @@ public final class PreflightAnswers {
     }
 
     private Optional<Result> beginning(Fleet fleet) {
-        List<String> refused = new ArrayList<>();
+        List<Message> refused = new ArrayList<>();
         if (!gone.isEmpty()) {
-            refused.add(unknown(gone, fleet));
+            refused.add(Message.plain(unknown(gone, fleet)));
         }
         for (PreflightResult answer : all) {
             if (answer instanceof PreflightResult.Refused no) {
-                no.problems().forEach(problem -> refused.add(inCluster(no.cluster(), problem)));
+                no.problems().forEach(problem -> refused.add(Message.inCluster(no.cluster(), problem)));
             }
         }
         if (refused.isEmpty() && !waitsInVain()) {
             return silent().isEmpty() ? Optional.empty() : Optional.of(unanswered(false));
         }
-        silent().forEach(each -> refused.add(each.cause().getMessage()));
+        silent().forEach(each -> refused.add(each.cause().message()));
         return Optional.of(new Result.Refused(refused));
     }
 
@@ -248,17 +248,17 @@ public final class PreflightAnswers {
         }
         if (!gone.isEmpty()) {
             String clusters = String.join(",", gone);
-            return Optional.of(new Result.Refused(List.of("release " + release + " of " + spec.app()
+            return Optional.of(new Result.Refused(List.of(Message.plain("release " + release + " of " + spec.app()
                     + " is under way, and of its clusters " + clusters
                     + " is not in the fleet any more. To go on without it: grey resume --without " + clusters
-                    + "; to roll the others back: grey rollback")));
+                    + "; to roll the others back: grey rollback"))));
         }
         return silent().isEmpty() ? Optional.empty() : Optional.of(unanswered(true));
     }
 
     private Result unanswered(boolean begun) {
         return new Result.Unanswered(
-                silent().stream().map(each -> each.cause().getMessage()).toList(),
+                silent().stream().map(each -> each.cause().message()).toList(),
                 silent().stream().map(PreflightResult.NoAnswer::cluster).toList(),
                 begun);
     }
@@ -267,11 +267,5 @@ public final class PreflightAnswers {
         return takingPart.stream()
                 .flatMap(answer -> answer instanceof PreflightResult.NoAnswer none ? Stream.of(none) : Stream.empty())
                 .toList();
-    }
-
-    /** Adds the cluster's name, unless the problem names it already. */
-    private static String inCluster(String cluster, String problem) {
-        String where = "cluster " + cluster + ": ";
-        return problem.startsWith(where) ? problem : where + problem;
     }
 }

@@ -63,10 +63,10 @@ public final class ReleaseStart {
     /** The result. */
     public sealed interface Result {
         /** The release may not begin, with every reason. */
-        record Refused(List<String> problems) implements Result {}
+        record Refused(List<Message> problems) implements Result {}
 
         /** Another release of the app is under way. */
-        record Busy(String release, List<String> problems) implements Result {}
+        record Busy(String release, List<Message> problems) implements Result {}
 
         /** These clusters still have a release that has ended without them: it is rolled back there first. */
         record Missed(String release, List<String> clusters) implements Result {}
@@ -77,7 +77,7 @@ public final class ReleaseStart {
          * @param clusters which
          * @param underWay whether the release is under way in those that do, or is known to have begun
          */
-        record Unanswered(List<String> problems, List<String> clusters, boolean underWay) implements Result {}
+        record Unanswered(List<Message> problems, List<String> clusters, boolean underWay) implements Result {}
 
         /** Nothing is under way that could be taken back. */
         record Gone() implements Result {}
@@ -116,7 +116,7 @@ public final class ReleaseStart {
 
     /** Never fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}. */
     public CompletableFuture<Result> open() {
-        List<String> problems = new ArrayList<>();
+        List<Message> problems = new ArrayList<>();
         List<String> absent = new ArrayList<>();
         Map<String, FleetMember> clusters = new LinkedHashMap<>();
         for (String name : spec.inThoseLeft().clusters()) {
@@ -124,13 +124,14 @@ public final class ReleaseStart {
             if (member.isEmpty()) {
                 absent.add(name);
             } else if (!member.get().allows(spec.namespace())) {
-                problems.add("cluster " + name + ": releases are not allowed in namespace " + spec.namespace());
+                problems.add(Message.inCluster(name, "releases are not allowed in namespace " + spec.namespace()));
             } else if (clusters.put(name, member.get()) != null) {
-                problems.add("cluster " + name + " is named twice");
+                problems.add(Message.plain("cluster " + name + " is named twice"));
             }
         }
         if (clusters.isEmpty() && problems.isEmpty()) {
-            problems.add(absent.isEmpty() ? "no cluster is left" : PreflightAnswers.unknown(absent, engine.fleet()));
+            problems.add(Message.plain(
+                    absent.isEmpty() ? "no cluster is left" : PreflightAnswers.unknown(absent, engine.fleet())));
         }
         if (!problems.isEmpty()) {
             return CompletableFuture.completedFuture(new Result.Refused(problems));
@@ -195,7 +196,7 @@ public final class ReleaseStart {
     private Result unread(Throwable failure, List<PreflightResult> answers) {
         KubeException cause = KubeCalls.cause("", "read the state of " + spec.app(), failure);
         return new Result.Unanswered(
-                List.of(cause.getMessage()),
+                List.of(cause.message()),
                 List.of(),
                 hasBegun || answers.stream().anyMatch(PreflightResult.InProgress.class::isInstance));
     }
@@ -216,7 +217,7 @@ public final class ReleaseStart {
     }
 
     private CompletableFuture<Result> judge(
-            Map<String, FleetMember> clusters, PreflightAnswers answers, Map<String, String> others) {
+            Map<String, FleetMember> clusters, PreflightAnswers answers, Map<String, Message> others) {
         return answers.obstacle(busy -> others.get(busy.cluster()), engine.fleet(), hasBegun)
                 .map(CompletableFuture::completedFuture)
                 .orElseGet(() -> IdlePatch.refused(spec, clusters.values(), answers.takingPart())
@@ -273,7 +274,7 @@ public final class ReleaseStart {
         try {
             plan = attached.isPresent() ? Plan.underWay(request, desired, begun) : Plan.of(request, desired);
         } catch (BadArgumentsException e) {
-            return new Result.Refused(List.of(e.getMessage()));
+            return new Result.Refused(List.of(Message.plain(e.getMessage())));
         }
         Optional<Message> back = answers.back();
         FleetState state = new FleetState(

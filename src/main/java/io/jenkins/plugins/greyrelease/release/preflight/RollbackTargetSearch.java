@@ -20,6 +20,7 @@ import io.jenkins.plugins.greyrelease.release.version.RollbackTargetChoice;
 import io.jenkins.plugins.greyrelease.release.version.RollbackTargetChoice.Choice;
 import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import io.jenkins.plugins.greyrelease.runtime.Futures;
+import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -150,7 +151,7 @@ final class RollbackTargetSearch {
         if (!silent.isEmpty()) {
             return new Found.End(new ReleaseStart.Result.Unanswered(
                     silent.stream()
-                            .map(answer -> answer.failure().orElseThrow().getMessage())
+                            .map(answer -> answer.failure().orElseThrow().message())
                             .toList(),
                     silent.stream().map(Answer::cluster).toList(),
                     false));
@@ -169,7 +170,8 @@ final class RollbackTargetSearch {
                 new RecordedRollbacks(answers.stream().collect(Collectors.toMap(Answer::cluster, Answer::events))));
         return choice instanceof Choice.Go go
                 ? new Found.Spec(asked.with(change.with(go.version())), go.nothing())
-                : new Found.End(new ReleaseStart.Result.Refused(List.of(((Choice.Refused) choice).problem())));
+                : new Found.End(
+                        new ReleaseStart.Result.Refused(List.of(Message.plain(((Choice.Refused) choice).problem()))));
     }
 
     /**

@@ -103,8 +103,8 @@ public final class SupersededRelease {
     /** One cluster's answer; neither: it does not have the app. */
     private record Answer(FleetMember member, Optional<HasMetadata> stable, Optional<KubeException> failure) {
 
-        String problem() {
-            return failure.map(KubeException::getMessage).orElse("");
+        Message problem() {
+            return failure.map(KubeException::message).orElse(Message.NONE);
         }
 
         String release() {
@@ -184,7 +184,7 @@ public final class SupersededRelease {
                 }))
                 .exceptionally(failure -> Optional.of(new ReleaseStart.Result.Unanswered(
                         List.of(KubeCalls.cause("", "read release " + release + " of " + newer.app(), failure)
-                                .getMessage()),
+                                .message()),
                         List.of(),
                         true)));
     }
@@ -212,7 +212,8 @@ public final class SupersededRelease {
                 .filter(each -> asked.isEmpty() || asked.contains(each.member().name()))
                 .filter(each ->
                         out.stream().noneMatch(left -> left.is(each.member().name(), release)))
-                .map(each -> RolloutContext.silent(each.member(), newer, each.problem()))
+                .map(each -> RolloutContext.silent(
+                        each.member(), newer, each.problem().text()))
                 .toList();
     }
 

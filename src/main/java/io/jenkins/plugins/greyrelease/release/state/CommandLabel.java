@@ -68,7 +68,8 @@ public record CommandLabel(Command command, String nonce, String by) {
                 : Optional.empty();
     }
 
-    private static String word(Command command) {
+    /** The command as a label spells it, such as {@code roll-back-now}. */
+    public static String word(Command command) {
         return command.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

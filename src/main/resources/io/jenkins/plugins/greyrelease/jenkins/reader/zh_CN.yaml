@@ -585,6 +585,7 @@ event.said-no: '{0} 在 {1} 之后拒绝'
 event.soak: '以全部新版本观察 {0}'
 event.started: '开始 {1} 的发布 {0}：{2}'
 event.still-paused: '{0}，现在仍是如此'
+lines: "{0}\n{1}"
 list: '{0}；{1}'
 page.a-release-is-under-way: '正在发布'
 page.abort: '中止'

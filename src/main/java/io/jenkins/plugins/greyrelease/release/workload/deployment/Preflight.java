@@ -83,7 +83,7 @@ public final class Preflight {
                     if (cause instanceof KubeException kube) {
                         return kube.passing()
                                 ? new PreflightResult.NoAnswer(cluster.name(), kube)
-                                : refused(Optional.empty(), List.of(kube.getMessage()));
+                                : refused(Optional.empty(), List.of(kube.words()));
                     }
                     throw new CompletionException(cause);
                 });
