@@ -103,7 +103,7 @@ class ReportTest {
         assertThat(text)
                 .contains("Failed", "The release was rolled back: every cluster is on the version it had.")
                 .contains("back on the old version", "registry.example/shop/cart:2.0", "the check failed")
-                .contains("Batch 1 of 2 in a stopped the new version.")
+                .contains("Batch 1 in a stopped the new version.")
                 .contains("broken-image <script>alert(1)</script>");
         assertThat(parsed(SampleTraces.good()).getDocumentElement().getTextContent())
                 .contains("canaryBatch", "Jenkinsfile:5:9", "./smoke.sh", "exit code 0", "Rehearsed");

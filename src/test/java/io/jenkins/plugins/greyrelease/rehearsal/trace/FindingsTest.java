@@ -32,7 +32,7 @@ class FindingsTest {
     void theBatchThatStoppedTheReleaseIsNamedWithTheShareItHadReached() {
         assertThat(texts(SampleTraces.broken()))
                 .contains(
-                        "Batch 1 of 2 in a stopped the new version. By then it had served at most 10 % of the requests"
+                        "Batch 1 in a stopped the new version. By then it had served at most 10 % of the requests"
                                 + " in a (1 of 10 serving pods), 5 % over all clusters. Until it was gone it got 420"
                                 + " requests, at 10 a second for each serving pod.");
         assertThat(SampleTraces.broken().verdict()).isEqualTo(TraceVerdict.FAILED);
@@ -42,11 +42,11 @@ class FindingsTest {
     void aVersionThatNeverServedReachedNobody() {
         SimulationRecorder recorder = recorder("a");
         recorder.sample(pods(0, "a", 10, 0));
-        recorder.mark(new Mark(s(5), "a", Mark.Kind.BATCH, "Batch 1 of 3"));
+        recorder.mark(new Mark(s(5), "a", Mark.Kind.BATCH, "batch 1: canary to 1 of 10 pods"));
         recorder.sample(new PodSample(s(6), "a", "cart", 10, 1, 10, 0, 10, null));
         recorder.mark(new Mark(s(600), "a", Mark.Kind.ROLLBACK, "deadline"));
         assertThat(texts(recorder.finish(s(700), "FAILURE", 1)))
-                .contains("Batch 1 of 3 in a stopped the new version."
+                .contains("Batch 1 in a stopped the new version."
                         + " No request reached it: no pod of it was ever ready.");
     }
 

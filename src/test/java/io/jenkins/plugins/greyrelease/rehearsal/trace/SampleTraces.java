@@ -88,7 +88,7 @@ public final class SampleTraces {
         recorder.mark(new Mark(s(0), null, Mark.Kind.FAULT, "broken-image <script>alert(1)</script>"));
         recorder.sample(pods(0, "a", 10, 0));
         recorder.sample(pods(0, "b", 10, 0));
-        recorder.mark(new Mark(s(60), "a", Mark.Kind.BATCH, "Batch 1 of 2"));
+        recorder.mark(new Mark(s(60), "a", Mark.Kind.BATCH, "batch 1: canary to 1 of 10 pods"));
         recorder.sample(pods(70, "a", 10, 1));
         recorder.sample(pods(72, "a", 9, 1));
         recorder.mark(new Mark(s(100), "a", Mark.Kind.CHECK_FAILED, "the check failed: exit code 1"));
