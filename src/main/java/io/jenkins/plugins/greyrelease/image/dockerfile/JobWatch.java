@@ -13,6 +13,7 @@ import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Looks at a Job and its pods whenever the cluster tells of a change, and at its events as long as it does not begin.
@@ -33,6 +34,7 @@ final class JobWatch implements AutoCloseable {
     private final Reflector<Pod> pods;
     private final Runnable news = this::look;
     private List<Event> events = List.of();
+    private final AtomicBoolean pollScheduled = new AtomicBoolean();
     private boolean planned;
     private boolean closed;
 
@@ -105,7 +107,7 @@ final class JobWatch implements AutoCloseable {
         }
         JobState state = reader.read(job.get(), pods.find(List.of(ObjectKeys.label(JobObjects.BUILD, name))), events);
         listener.stands(state);
-        if (state instanceof JobState.Waits) {
+        if (state instanceof JobState.Waits && pollScheduled.compareAndSet(false, true)) {
             scheduler.after(WHILE_WAITING, this::readEvents);
         }
     }
@@ -124,6 +126,7 @@ final class JobWatch implements AutoCloseable {
                                         .startsWith(name))
                         .toList();
             }
+            pollScheduled.set(false);
             // without events there is less to say, and the watches tell what is wrong with the cluster
             look();
         });
