@@ -156,6 +156,9 @@ public final class FileTrees {
                 }
             } catch (IOException | IllegalArgumentException e) {
                 result.completeExceptionally(broken(e.getMessage()));
+            } catch (RuntimeException e) {
+                // This runs in a callback. An exception that escaped would leave every build on this base waiting.
+                result.completeExceptionally(e);
             }
         }
 

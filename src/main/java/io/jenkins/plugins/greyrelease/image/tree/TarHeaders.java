@@ -166,7 +166,7 @@ final class TarHeaders {
             }
             String length = new String(lines, at, blank - at, StandardCharsets.US_ASCII);
             int end = length.matches("\\d{1,9}") ? at + Integer.parseInt(length) : 0;
-            if (end <= blank || end > lines.length) {
+            if (end < blank + 2 || end > lines.length) {
                 throw new IOException("a header of its archive is broken");
             }
             String[] pair = new String(lines, blank + 1, end - blank - 2, StandardCharsets.UTF_8).split("=", 2);

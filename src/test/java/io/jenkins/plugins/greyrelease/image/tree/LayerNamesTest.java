@@ -94,6 +94,16 @@ class LayerNamesTest {
                 .hasMessage("it is no tar archive");
     }
 
+    @Test
+    void anExtendedHeaderThatEndsInsideItsLengthIsRejected() {
+        byte[] tar = new Layer().file("d/".repeat(80) + "a", "").plain();
+        // The records of the extended header start in the second block.
+        tar[512] = '2';
+        tar[513] = ' ';
+
+        assertThatThrownBy(() -> read(tar)).hasMessage("a header of its archive is broken");
+    }
+
     /** The same whatever the pieces are in which the bytes come. */
     private FileTree read(byte[] layer) throws IOException {
         FileTree whole = null;
