@@ -124,11 +124,14 @@ def _without_votes(events: Iterable[dict[str, Any]]) -> Iterator[dict[str, Any]]
     open_id = None
     for event in events:
         approval = event.get('approval')
-        if approval is None:
+        if event['kind'] == 'CHECK_PASSED':
+            # See _mask: a rehearsal may have recorded the batch as unchecked, with another message
+            yield {**event, 'code': None, 'args': None}
+        elif approval is None:
             yield event
         elif 'outcome' in approval and (approval['outcome']['name'] != 'open' or approval['id'] != open_id):
             open_id = approval['id']
-            yield {**event, 'text': None,
+            yield {**event, 'text': None, 'args': None,
                    'approval': {**approval, 'votes': None, 'notes': None, 'outcome': approval['outcome']['name']}}
 
 
