@@ -14,9 +14,9 @@ import java.util.SortedMap;
  * Reads who is notified.
  *
  * @param credentials the key that names them
- * @param secret the key that names the secret
+ * @param signingField the key that names the secret
  */
-record NotifyReader(String credentials, String secret) {
+record NotifyReader(String credentials, String signingField) {
     List<NotifySpec> read(YamlFields fleet) {
         Map<String, String> taken = new HashMap<>();
         List<NotifySpec> all = new ArrayList<>();
@@ -50,11 +50,11 @@ record NotifyReader(String credentials, String secret) {
                                 + String.join(", ", NotifySpec.EVENTS) + ")"));
         String form = fields.text("form").orElse(NotifySpec.JSON);
         Optional<String> signedWith =
-                form.equals(NotifySpec.JSON) ? Optional.of(fields.required(secret)) : fields.text(secret);
+                form.equals(NotifySpec.JSON) ? Optional.of(fields.required(signingField)) : fields.text(signingField);
         SortedMap<String, String> accounts = FleetReader.accounts(fields);
         if (!accounts.isEmpty() && (!form.equals(NotifySpec.SLACK) || signedWith.isEmpty())) {
             fields.bad(
-                    "accounts", "is only for the form 'slack' with a '" + secret + "', where people vote with buttons");
+                    "accounts", "is only for the form 'slack' with a '" + signingField + "', where people vote with buttons");
         }
         return new NotifySpec(name, form, url, signedWith, fields.text(credentials), events, authority, accounts);
     }

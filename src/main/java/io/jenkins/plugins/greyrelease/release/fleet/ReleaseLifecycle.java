@@ -283,7 +283,7 @@ final class ReleaseLifecycle implements Release {
                 if (objections.isEmpty()) {
                     running(open, choice);
                 } else {
-                    refuse(String.join("; ", objections));
+                    refuse(Message.plain(String.join("; ", objections)));
                 }
             }
         }
