@@ -1,5 +1,7 @@
 package io.jenkins.plugins.greyrelease.kube.contract;
 
+import io.jenkins.plugins.greyrelease.runtime.LiveScheduler;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -51,9 +53,14 @@ interface HpaPolicyContract extends Port {
 
     private StepOutcome policy(Map<String, Object> arguments) {
         FleetMember member = new FleetMember(ClusterSpec.simulated(cluster().name()), cluster());
-        return answer(HpaPolicyArgs.from(arguments)
-                .run(new FakeHost(null, null), List.of(member), TaskRunner.Rules.NONE)
-                .start());
+        // The step retries on a scheduler if the HPA controller has written the status in the meantime.
+        try (LiveScheduler scheduler = new LiveScheduler(1, failure -> {
+            throw new AssertionError(failure);
+        })) {
+            return answer(HpaPolicyArgs.from(arguments)
+                    .run(new FakeHost(null, scheduler), List.of(member), TaskRunner.Rules.NONE)
+                    .start());
+        }
     }
 
     private static Map<?, ?> only(StepOutcome outcome) {
