@@ -192,6 +192,10 @@ final class ApiConnection implements AutoCloseable {
         } catch (IOException e) {
             fail(sending, answers.unreadable(sending.call(), response.code(), e));
             return;
+        } catch (RuntimeException e) {
+            // Jackson's conversions throw unchecked exceptions. The call must still end and free its read slot.
+            fail(sending, answers.unreadable(sending.call(), response.code(), new IOException("it does not fit", e)));
+            return;
         }
         reach.answered();
         over(sending);

@@ -1,0 +1,20 @@
+package io.jenkins.plugins.greyrelease.kube.client;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jenkins.plugins.greyrelease.kube.Kind;
+
+class UnreadableResponseTest {
+
+    @Test
+    void aResponseThatCannotBeConvertedFailsTheCall() {
+        try (ScriptedServer server = new ScriptedServer(() -> "t")) {
+            server.then(200, "{\"metadata\":{\"managedFields\":[{\"manager\":{\"not\":\"a string\"}}]}}");
+
+            assertThat(ScriptedServer.refusal(server.cluster().owners(Kind.DEPLOYMENT, "shop", "cart")))
+                    .hasMessageContaining("it does not fit");
+        }
+    }
+}
