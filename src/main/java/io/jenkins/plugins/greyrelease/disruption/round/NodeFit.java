@@ -83,7 +83,7 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
         Map<String, String> labels =
                 Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of());
         return labels.entrySet().containsAll(selector.entrySet())
-                && (terms.isEmpty() || terms.stream().anyMatch(term -> matches(term, labels)));
+                && (terms.isEmpty() || terms.stream().anyMatch(term -> matches(term, labels) && matchesName(term, node)));
     }
 
     private static List<NodeSelectorTerm> terms(Affinity affinity) {
@@ -99,6 +99,13 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
     private static boolean matches(NodeSelectorTerm term, Map<String, String> labels) {
         return term.getMatchExpressions() == null
                 || term.getMatchExpressions().stream().allMatch(each -> meets(each, labels));
+    }
+
+    /** {@code metadata.name} is the only field that a term may name. */
+    private static boolean matchesName(NodeSelectorTerm term, Node node) {
+        return term.getMatchFields() == null
+                || term.getMatchFields().stream()
+                        .allMatch(each -> meets(each, Map.of("metadata.name", node.getMetadata().getName())));
     }
 
     private static boolean meets(NodeSelectorRequirement wanted, Map<String, String> labels) {
