@@ -82,9 +82,10 @@ class LogCounterTest {
         readers.get(0)
                 .closed(Optional.of(new KubeException(
                         "gd9-a", "read the log of pod/cart-1", KubeException.Reason.FORBIDDEN, 403, "no")));
-        assertThat(counter.trouble()).contains("read the log of pod/cart-1");
+        assertThat(counter.trouble().orElseThrow()).hasMessageContaining("read the log of pod/cart-1");
         LogCounter slow = counter("a*a*a*a*b");
         line("a".repeat(500));
-        assertThat(slow.trouble()).isEqualTo("the pattern a*a*a*a*b takes too long; write a simpler one");
+        assertThat(slow.trouble().orElseThrow())
+                .hasMessage("the pattern a*a*a*a*b takes too long; write a simpler one");
     }
 }
