@@ -1,22 +1,22 @@
 package io.jenkins.plugins.greyrelease.approval;
 
 /**
- * A person as another system knows them, who was logged in there.
+ * An authenticated user's account in an external system.
  *
- * @param name what they log in with there, or here where an administrator has said so; empty: not known, as in Jira
- *     Cloud
- * @param email of that account; empty: not known. It proves who somebody is only where there are no names: elsewhere
- *     people may set their own
- * @param shown how that system calls them, for messages: people may choose it, and it proves nothing
+ * @param name the user name in that system, or in Jenkins if an administrator has mapped it; empty if unknown, as in
+ *     Jira Cloud
+ * @param email the account's address; empty if unknown. It proves identity only in systems without user names, because
+ *     other systems let users set their own address
+ * @param shown the display name, for messages only, because users can choose it
  */
 public record Account(String name, String email, String shown) {
 
-    /** What proves who they are; empty: nothing does. */
+    /** Returns the value that identifies the user, or an empty string if there is none. */
     public String proof() {
         return name.isBlank() ? email : name;
     }
 
-    /** For messages: {@code Eve Smith (eve, eve@corp.example)}. */
+    /** Formats the account for messages: {@code Eve Smith (eve, eve@corp.example)}. */
     public String words() {
         String ids = name.isEmpty() ? email : email.isEmpty() ? name : name + ", " + email;
         return ids.isEmpty() ? shown : shown.isEmpty() ? ids : shown + " (" + ids + ")";

@@ -11,19 +11,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The record of one approval: what was asked, who said what, and what came of it. Immutable; each step gives a new one.
- * Once it is closed its outcome stays, and votes that still come are only noted.
+ * The immutable record of one approval: the request, the votes and the outcome. Each change returns a new instance.
+ * Once the approval is closed, its outcome is final and later votes are only noted.
  *
- * @param id unique in its run
- * @param message what is asked
- * @param rules whose votes count
- * @param ballot what votes are bound to now
- * @param asked when it was asked
- * @param deadline until when votes count; empty: for ever
- * @param shown where else people can see and answer it: since when they see what is asked now, by that place's clock
- * @param casts all votes, in the order they came
- * @param notes what happened, for people
- * @param outcome how it stands
+ * @param id unique within the run
+ * @param message the prompt shown to approvers
+ * @param ballot the subject that votes currently apply to
+ * @param asked the time of the request
+ * @param deadline the time at which votes stop counting; empty if there is no limit
+ * @param shown the external systems where users can vote, each with the time, by its own clock, since which it has
+ *     shown the current subject
+ * @param casts all votes, in order of arrival
+ * @param notes the human-readable history
  */
 public record Approval(
         String id,
@@ -48,7 +47,7 @@ public record Approval(
     /**
      * A line of the record.
      *
-     * @param changed whether it says that votes are bound to something else from then on
+     * @param changed whether this line marks a change of the vote subject
      */
     public record Note(Instant at, Message message, boolean changed) {
 
@@ -62,7 +61,7 @@ public record Approval(
         }
     }
 
-    /** One that nobody has voted on. */
+    /** Creates an open approval without votes. */
     public static Approval ask(
             String id,
             String message,
@@ -74,7 +73,7 @@ public record Approval(
         return new Approval(id, message, rules, ballot, asked, deadline, Map.of(), List.of(), List.of(), open);
     }
 
-    /** A person votes. */
+    /** Records a vote and recounts. */
     public Approval vote(Vote vote, ApproverDirectory people) {
         if (outcome.closed()) {
             return noted(
@@ -114,7 +113,7 @@ public record Approval(
         return Message.of("approval.not-counted", "{0}, which does not count: {1}", vote, why);
     }
 
-    /** Why this vote would not count if it were given now; empty: it would. */
+    /** Returns the reason why this vote would not count if it were cast now, or empty if it would count. */
     public Optional<String> objection(Vote vote, ApproverDirectory people) {
         return outcome.closed()
                 ? Optional.of("it is " + outcome.name())
@@ -123,7 +122,7 @@ public record Approval(
                         : new VoteCounter(rules, ballot, people).objection(vote).map(Message::text);
     }
 
-    /** Why one more person than the quorum has to say yes, in words; empty: the quorum is enough. */
+    /** Returns the reason why one approval more than the quorum is required, or empty if the quorum is enough. */
     public Optional<Message> oneMore(ApproverDirectory people) {
         return new VoteCounter(rules, ballot, people).oneMore();
     }
@@ -133,7 +132,7 @@ public record Approval(
         return outcome() instanceof ApprovalOutcome.Open open && open.enough();
     }
 
-    /** Counts again: at a deadline, or when a window opens. */
+    /** Recounts the votes, for example at the deadline or when a release window opens. */
     public Approval look(Instant now, ApproverDirectory people) {
         if (outcome.closed()) {
             return this;
@@ -149,7 +148,7 @@ public record Approval(
         return new Approval(id, message, rules, ballot, asked, deadline, shown, casts, said, next);
     }
 
-    /** What votes are bound to is another by now: those before do not count, even if it becomes the same again. */
+    /** Changes the vote subject. Earlier votes no longer count, even if the subject later changes back. */
     public Approval rebound(VoteSubject now, Instant at) {
         if (outcome.closed() || ballot.equals(now)) {
             return this;
@@ -181,9 +180,9 @@ public record Approval(
     }
 
     /**
-     * What is asked now is seen in another place.
+     * Records that an external system shows the current subject.
      *
-     * @param since from then on a vote there, by that place's clock, is for it
+     * @param since the time, by that system's clock, from which votes cast in it apply to this subject
      */
     public Approval seen(String place, Instant since, Instant at) {
         if (outcome.closed() || shown.containsKey(place)) {
@@ -195,7 +194,7 @@ public record Approval(
                 .noted(at, Message.of("approval.shown", "{0} shows it as {1} since {2}", place, code(), since));
     }
 
-    /** Whether it has this vote already, from the same place. */
+    /** Whether this vote has already been recorded from the same origin. */
     public boolean has(Vote vote) {
         return casts.stream()
                 .map(RecordedVote::vote)
@@ -205,10 +204,9 @@ public record Approval(
     }
 
     /**
-     * Called when a vote was withdrawn where it was given; does nothing if it did not count.
+     * Handles a vote that was withdrawn at its origin. Does nothing if the vote did not count.
      *
-     * @param from where it was given, see {@link Vote#from}
-     * @param why in words
+     * @param from the origin, see {@link Vote#from}
      */
     public Approval takenBack(String from, String why, Instant at, ApproverDirectory people) {
         List<Vote> back =
@@ -233,21 +231,22 @@ public record Approval(
                         why)));
     }
 
-    /** Which question it asks: another one after each vote, and after each change of what it is about. From 1. */
+    /** Returns the round number, which starts at 1 and increases with each vote and each change of the subject. */
     public int round() {
         long changes = notes.stream().filter(Note::changed).count();
         return 1 + casts.size() + (int) changes;
     }
 
     /**
-     * A short name of what is asked now, by which people see that two places show the same, such as {@code 3f9a0b12}.
+     * Returns a short hash of the current subject, such as {@code 3f9a0b12}, so that users can verify that two systems
+     * show the same request.
      */
     public String code() {
         String all = id + "\n" + String.join("\n", ballot.parts().values());
         return Hashes.sha256(all).substring(0, CODE);
     }
 
-    /** Nobody waits for it any more. */
+    /** Closes the approval because nothing is waiting for it any more. */
     public Approval withdrawn(Message why, Instant at) {
         if (outcome.closed()) {
             return this;
@@ -257,7 +256,7 @@ public record Approval(
                 .noted(at, state(end));
     }
 
-    /** The votes that count for what is asked now, as far as is known without asking who people are. */
+    /** Returns the votes that count for the current subject, without rechecking the voters in the directory. */
     public List<Vote> votes() {
         return casts.stream()
                 .filter(cast -> cast.refused().isEmpty())
@@ -270,17 +269,16 @@ public record Approval(
         return notedBefore(notes.size(), new Note(at, text));
     }
 
-    /** How it stands or ended, for people. */
+    /** Describes the current state or the result. */
     public String words() {
         return state().text();
     }
 
-    /** The state or the result as a message. */
     public Message state() {
         return state(outcome);
     }
 
-    /** Whether the record has this note already. Notes of earlier versions have only their text. */
+    /** Whether the record already contains this note. Notes stored in format 1 have only their text. */
     public boolean hasNote(Message message) {
         return notes.stream()
                 .map(Note::message)

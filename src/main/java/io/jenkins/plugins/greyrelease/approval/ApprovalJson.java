@@ -14,18 +14,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The record of an approval as JSON: to keep, to read again, and for others to read. */
+/** Converts the record of an approval to and from JSON, for storage and for external consumers. */
 public final class ApprovalJson {
     private static final String CHANGED = "changed";
 
     private ApprovalJson() {}
 
-    /** One line of JSON. */
+    /** Serializes the approval as one line of JSON. */
     public static String write(Approval approval) {
         return tree(approval).toString();
     }
 
-    /** As {@link #write}, to be part of something bigger. */
+    /** Like {@link #write}, but returns a tree to embed in a larger document. */
     public static ObjectNode tree(Approval approval) {
         ObjectNode node = Json.createObjectNode();
         node.put("id", approval.id());
@@ -44,7 +44,7 @@ public final class ApprovalJson {
         return node;
     }
 
-    /** A vote by itself, with what it was about: what the record in a cluster keeps. */
+    /** Serializes one vote with its subject, as stored in the release record in a cluster. */
     public static ObjectNode vote(Vote vote) {
         ObjectNode node = Json.createObjectNode();
         vote(node, vote);
@@ -102,9 +102,9 @@ public final class ApprovalJson {
     }
 
     /**
-     * Reads what {@link #write} wrote.
+     * Parses the output of {@link #write}.
      *
-     * @throws IllegalArgumentException if it is something else
+     * @throws IllegalArgumentException if the text is not a valid approval record
      */
     public static Approval read(String text) {
         try {
@@ -143,7 +143,7 @@ public final class ApprovalJson {
 
     private static Approval.Note readNote(JsonNode node) {
         Message message = Message.read(node);
-        // format 1 has neither a code nor this flag: the sentence is frozen
+        // Format 1 has neither a code nor this flag, so match its fixed text.
         boolean changed = !node.has("code") && message.text().startsWith("changed while it waited: ");
         return new Approval.Note(time(node, "at"), message, node.path(CHANGED).asBoolean(changed));
     }

@@ -5,10 +5,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** How an approval stands. All but {@link Open} are final. */
+/** The state of an approval. All states except {@link Open} are final. */
 public sealed interface ApprovalOutcome {
 
-    /** One word for records: {@code open}, {@code approved}, {@code rejected}, {@code timed-out}, {@code withdrawn}. */
+    /**
+     * The name stored in records: {@code open}, {@code approved}, {@code rejected}, {@code timed-out} or
+     * {@code withdrawn}.
+     */
     String name();
 
     /** The name as a message. */
@@ -22,21 +25,21 @@ public sealed interface ApprovalOutcome {
         };
     }
 
-    /** Whether nothing can change it any more. */
+    /** Whether the outcome is final. */
     default boolean closed() {
         return !(this instanceof Open);
     }
 
     /**
-     * Somebody has yet to vote, or the release window to open.
+     * The approval is waiting for votes or for the release window to open.
      *
-     * @param yes votes that count now
-     * @param quorum how many are needed
-     * @param opens when the release window opens, if votes are enough; empty: votes are missing, or it never opens
-     *     again
+     * @param yes the number of approving votes that currently count
+     * @param quorum the number required
+     * @param opens the time at which the release window opens; empty if votes are still missing or the window never
+     *     opens again
      */
     record Open(int yes, int quorum, Optional<Instant> opens) implements ApprovalOutcome {
-        /** Whether votes are enough, and it is the release window that is waited for. */
+        /** Whether the quorum is reached, so that the approval is only waiting for the release window. */
         public boolean enough() {
             return yes >= quorum;
         }
@@ -47,7 +50,9 @@ public sealed interface ApprovalOutcome {
         }
     }
 
-    /** @param by whose votes counted when it was decided; a delegate as {@code carol for bob} */
+    /**
+     * @param by the users whose votes counted at the time of the decision; a delegate appears as {@code carol for bob}
+     */
     record Approved(List<String> by) implements ApprovalOutcome {
         public Approved {
             by = List.copyOf(by);
@@ -59,7 +64,7 @@ public sealed interface ApprovalOutcome {
         }
     }
 
-    /** @param by the vote that did it */
+    /** @param by the rejecting vote */
     record Rejected(Vote by) implements ApprovalOutcome {
         @Override
         public String name() {
@@ -68,8 +73,8 @@ public sealed interface ApprovalOutcome {
     }
 
     /**
-     * @param yes votes that counted by then
-     * @param quorum how many were needed
+     * @param yes the number of approving votes that counted at the deadline
+     * @param quorum the number required
      */
     record TimedOut(int yes, int quorum) implements ApprovalOutcome {
         @Override
@@ -78,7 +83,7 @@ public sealed interface ApprovalOutcome {
         }
     }
 
-    /** Nobody waits for it any more. @param why in words */
+    /** Nothing is waiting for the approval any more. */
     record Withdrawn(Message why) implements ApprovalOutcome {
         @Override
         public String name() {

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whose votes count and how many are needed.
+ * Defines who may vote and how many votes are required.
  *
- * @param approvers users and groups; empty: everybody with the right to approve
- * @param quorum how many different people must say yes, at least 1
- * @param separateDuties whether people who have to do with the change may not say yes
- * @param delegates who votes for an approver who does not: approver → delegate
- * @param commentNeeded whether a yes without a comment does not count
- * @param window when the run may go on; empty: always
+ * @param approvers users and groups; if empty, everyone with permission to approve
+ * @param quorum the number of distinct users who must approve, at least 1
+ * @param separateDuties whether users involved in the change are barred from approving it
+ * @param delegates maps an approver to the delegate who may vote in their place
+ * @param commentNeeded whether an approving vote counts only with a comment
+ * @param window the times at which the run may continue; empty if unrestricted
  */
 public record ApprovalRules(
         List<String> approvers,

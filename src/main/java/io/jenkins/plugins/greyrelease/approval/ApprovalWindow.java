@@ -15,26 +15,26 @@ import org.dmfs.rfc5545.recur.RecurrenceRule;
 import org.dmfs.rfc5545.recur.RecurrenceRuleIterator;
 
 /**
- * When releases may go on: a recurrence rule of RFC 5545 says when a window opens, the length how long it stays open.
- * Rules are counted from Monday, 2000-01-03, 00:00 on, which is what {@code INTERVAL} and a missing {@code BYHOUR}
- * refer to.
+ * A recurring time window in which releases may continue. An RFC 5545 recurrence rule defines when the window opens.
+ * Recurrences start on Monday, 2000-01-03 at 00:00, which is the reference for {@code INTERVAL} and for a missing
+ * {@code BYHOUR}.
  *
  * <p>Example: {@code FREQ=WEEKLY;BYDAY=MO,TU,WE,TH;BYHOUR=9}, 8 hours, Europe/Berlin is open from 9:00 to 17:00 local
- * time on four days of the week, and on Thursday at 17:30 the next one opens on Monday at 9:00.
+ * time on four days of the week. On Thursday at 17:30, the next window opens on Monday at 9:00.
  *
  * @param rule the value of an {@code RRULE}
- * @param length more than 0
- * @param zone whose clock the rule speaks of
+ * @param length how long the window stays open; positive
+ * @param zone the time zone of the rule
  */
 public record ApprovalWindow(String rule, Duration length, ZoneId zone) {
-    /** Rarer than this would be a mistake; more often would open all the time. */
+    /** With a higher frequency, the window would be open all the time. */
     private static final Set<Freq> TAKEN = Set.of(Freq.DAILY, Freq.WEEKLY, Freq.MONTHLY, Freq.YEARLY);
 
     /**
-     * Reads one.
+     * Parses and validates a window.
      *
      * @param zone such as {@code Europe/Berlin}
-     * @throws IllegalArgumentException if one of them is wrong; the message says what is allowed
+     * @throws IllegalArgumentException if an argument is invalid; the message lists the allowed values
      */
     public static ApprovalWindow of(String rule, Duration length, String zone) {
         if (length.isZero() || length.isNegative()) {
@@ -57,13 +57,12 @@ public record ApprovalWindow(String rule, Duration length, ZoneId zone) {
         }
     }
 
-    /** Whether it is open. */
     public boolean open(Instant now) {
         RecurrenceRuleIterator starts = startsAfter(now.minus(length));
         return starts.hasNext() && starts.peekMillis() <= now.toEpochMilli();
     }
 
-    /** When it opens next; now if it is open; empty: never again. */
+    /** Returns the next opening time: {@code now} if the window is open, or empty if it never opens again. */
     public Optional<Instant> opens(Instant now) {
         if (open(now)) {
             return Optional.of(now);
@@ -72,7 +71,7 @@ public record ApprovalWindow(String rule, Duration length, ZoneId zone) {
         return starts.hasNext() ? Optional.of(Instant.ofEpochMilli(starts.nextMillis())) : Optional.empty();
     }
 
-    /** For people: {@code FREQ=DAILY;BYHOUR=9 for 8h (UTC)}. */
+    /** Formats the window for messages: {@code FREQ=DAILY;BYHOUR=9 for 8h (UTC)}. */
     public String words() {
         return rule + " for " + Durations.shown(length) + " (" + zone + ")";
     }

@@ -4,30 +4,31 @@ import java.util.Collection;
 import java.util.function.BiPredicate;
 
 /**
- * One of those whom an approval names: {@code user:alice} is a user, {@code group:shop-leads} a group, and a plain name
- * either. Where people choose their own ids, somebody could take that of a group: {@code group:} keeps them out.
+ * An entry in a list of approvers: {@code user:alice} is a user, {@code group:shop-leads} is a group, and a plain name
+ * matches either. If users can choose their own ids, a user could register a group's name; the {@code group:} prefix
+ * prevents such a match.
  */
 public record Approver(String text) {
     private static final String USER = "user:";
     private static final String GROUP = "group:";
 
-    /** The name alone. */
+    /** Returns the name without its prefix. */
     public String name() {
         String prefix = text.startsWith(USER) ? USER : text.startsWith(GROUP) ? GROUP : "";
         return text.substring(prefix.length()).strip();
     }
 
-    /** Whether it is this person, where names are the same only if they are written the same. */
+    /** Whether this entry matches the user, comparing names exactly. */
     public boolean is(String id, Collection<String> groups) {
         return is(id, groups, String::equals, String::equals);
     }
 
     /**
-     * Whether it is this person.
+     * Whether this entry matches the user.
      *
-     * @param groups to which the person belongs
-     * @param sameUser whether two ids are those of one user
-     * @param sameGroup whether two names are those of one group
+     * @param groups the user's groups
+     * @param sameUser compares two user ids
+     * @param sameGroup compares two group names
      */
     public boolean is(
             String id,

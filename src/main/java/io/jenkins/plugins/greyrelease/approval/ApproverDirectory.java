@@ -5,41 +5,44 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Looks people up: again at each vote and at each count, so that a lost right is noticed.
+ * Looks up users. It is queried on every vote and every count, so that a revoked permission takes effect.
  *
- * <p>Threads: called on the threads of votes and timers; may take a while, because people are looked up.
+ * <p>Called on the threads that handle votes and timers. Lookups may be slow.
  */
 public interface ApproverDirectory {
 
     /**
-     * Whether a person is, or belongs to, one of these.
+     * Whether the user is one of the approvers or belongs to one of their groups.
      *
-     * @param approvers names of users and groups; empty: everybody with the right to approve here
+     * @param approvers user and group names; if empty, everyone with permission to approve
      */
     boolean isOneOf(String person, List<String> approvers);
 
-    /** Whether votes of a person count here at all, whoever the approvers of one approval are. */
+    /** Whether the user may vote at all, regardless of the approvers of a particular approval. */
     default boolean admits(String person) {
         return true;
     }
 
-    /** What a person has to do with the change, such as {@code started the run}; empty: nothing that is known. */
+    /** Returns the user's involvement in the change, such as {@code started the run}, or empty if none is known. */
     Optional<Message> involved(String person);
 
-    /** Why somebody may have to do with the change of whom {@link #involved} knows nothing, in words; empty: nobody. */
+    /**
+     * Returns the reasons why the change may have authors that {@link #involved} does not report; empty if all authors
+     * are known.
+     */
     default List<Message> unknownAuthors() {
         return List.of();
     }
 
-    /** Whether a person may stop the run, and so may say no without being an approver. */
+    /** Whether the user may abort the run, and may therefore reject without being an approver. */
     boolean mayStop(String person);
 
-    /** Who here has this account in another system; empty: nobody, or it could be several. */
+    /** Returns the local user who owns this external account, or empty if there is no unique match. */
     default Optional<String> known(Account account) {
         return Optional.empty();
     }
 
-    /** The same for all ways of writing one person's name. */
+    /** Returns the canonical form of a user name. */
     default String key(String person) {
         return person;
     }

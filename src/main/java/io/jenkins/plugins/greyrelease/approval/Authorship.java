@@ -15,16 +15,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Who wrote what is released and does not run yet: the commits between the one that runs and the one that is checked
- * out. Pure.
+ * The authors of the commits being released, which are those between the deployed commit and the checked-out commit.
+ * Performs no I/O.
  *
- * <p>A merge makes nobody an author, nor does committing make one of a platform's own account, such as GitHub's.
+ * <p>Merge commits do not count, and neither does a platform's own committer account, such as GitHub's.
  *
- * @param users what each did, by their ids
- * @param unknown why somebody else may have written part of it, in words; empty: these are all
+ * @param users each author's contribution, by user id
+ * @param unknown the reasons why there may be other authors; empty if the list is complete
  */
 public record Authorship(Map<String, Message> users, List<Message> unknown) {
-    /** Accounts by which platforms commit what people merge there. */
+    /** The committer addresses that hosting platforms use when a user merges in their web UI. */
     private static final Set<String> PLATFORMS = Set.of("noreply@github.com");
 
     private static final int SHORT = 12;
@@ -34,7 +34,7 @@ public record Authorship(Map<String, Message> users, List<Message> unknown) {
         unknown = List.copyOf(unknown);
     }
 
-    /** @param known who a person in a commit is here */
+    /** @param known maps a commit author to local users */
     public static Authorship of(SourceHistory trail, Function<CommitAuthor, Identity> known) {
         Map<String, Message> users = new LinkedHashMap<>();
         Set<Message> unknown = new LinkedHashSet<>();
@@ -54,7 +54,7 @@ public record Authorship(Map<String, Message> users, List<Message> unknown) {
         if (trail.checkouts().isEmpty()) {
             logged(trail, users, unknown);
         } else {
-            // made from the commit that runs, or on the same base that gave it its label: nothing there is new
+            // An image built from the deployed commit, or labelled by the same base image, has no new commits.
             trail.made()
                     .filter(commit -> !trail.running().contains(commit))
                     .filter(commit -> trail.checkouts().stream().noneMatch(checkout -> checkout.has(commit)))
@@ -64,7 +64,9 @@ public record Authorship(Map<String, Message> users, List<Message> unknown) {
         return new Authorship(users, List.copyOf(unknown));
     }
 
-    /** The commits that do not run yet; of a checkout that cannot tell, its newest one. */
+    /**
+     * Returns the commits that are not deployed yet, or only the newest commit if the checkout cannot determine them.
+     */
     private static List<Commit> fresh(CommitHistory checkout, SourceHistory trail, Set<Message> unknown) {
         if (!checkout.problem().isEmpty() || checkout.commits().isEmpty()) {
             unknown.add(Message.plain("the commits of " + name(checkout) + " could not be read"
@@ -95,7 +97,7 @@ public record Authorship(Map<String, Message> users, List<Message> unknown) {
         return checkout.commits().subList(0, 1);
     }
 
-    /** Without a checkout of Git's, what Jenkins has of another version control counts. */
+    /** Without a Git checkout, falls back to the Jenkins changelog of another version control system. */
     private static void logged(SourceHistory trail, Map<String, Message> users, Set<Message> unknown) {
         List<LoggedCommit> logged = trail.logged().orElse(List.of());
         if (logged.isEmpty()) {

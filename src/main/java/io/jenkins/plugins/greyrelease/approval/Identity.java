@@ -3,10 +3,10 @@ package io.jenkins.plugins.greyrelease.approval;
 import java.util.Set;
 
 /**
- * Who somebody in a commit is here.
+ * The local users that a commit author maps to.
  *
- * @param users the ids of all whom it may be: none of them votes for their own change
- * @param sure whether it is one of them, by what nobody can write into a commit or into their own settings
+ * @param users the ids of all candidates; none of them may approve the change
+ * @param sure whether the match rests on data that users cannot forge in a commit or in their own settings
  */
 public record Identity(Set<String> users, boolean sure) {
     public Identity {

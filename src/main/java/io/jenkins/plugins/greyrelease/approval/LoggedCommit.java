@@ -3,9 +3,9 @@ package io.jenkins.plugins.greyrelease.approval;
 import java.util.Optional;
 
 /**
- * A commit in Jenkins' own changelog.
+ * A commit in the Jenkins changelog.
  *
- * @param id as the version control calls it
- * @param user whom Jenkins takes for its author; empty: the security realm does not know them
+ * @param id the id in the version control system
+ * @param user the author according to Jenkins; empty if unknown to the security realm
  */
 public record LoggedCommit(String id, Optional<String> user) {}

@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * A vote in the record.
  *
- * @param vote as it was given
- * @param objection why it does not count and never will; empty: it counts as long as its voter may vote
+ * @param objection the reason why the vote is permanently invalid; if empty, the vote counts for as long as the voter
+ *     is allowed to vote
  */
 public record RecordedVote(Vote vote, Optional<Message> objection) {
 

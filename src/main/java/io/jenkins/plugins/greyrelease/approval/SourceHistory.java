@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is known of where a release comes from.
+ * The known source history of a release.
  *
- * @param checkouts of the run, and of those that started it
- * @param running the commits that what runs now was made from; empty: not known
- * @param logged what Jenkins' changelogs have since the run that released last, the newest first; empty: some of these
- *     runs are gone, or none released
- * @param made the commit that the image says it was made from; empty: it says nothing
+ * @param checkouts the checkouts of this run and of its upstream runs
+ * @param running the commits from which the deployed version was built; empty if unknown
+ * @param logged the Jenkins changelog entries since the last run that released, newest first; empty if some of those
+ *     runs were deleted or no run has released
+ * @param made the source commit recorded in the image; empty if the image has none
  */
 public record SourceHistory(
         List<CommitHistory> checkouts,

@@ -4,20 +4,20 @@ import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Instant;
 
 /**
- * What a person said.
+ * A user's vote on an approval.
  *
- * @param person who, as the host knows people
- * @param yes or no
- * @param at when, by the wall clock
+ * @param person the user's id in the host, such as Jenkins
+ * @param yes true to approve, false to reject
+ * @param at the wall-clock time
  * @param comment may be empty
- * @param from where it was given, such as {@code page} or {@code REST}
- * @param ballot what the person was shown
+ * @param from the origin of the vote, such as {@code page} or {@code REST}
+ * @param ballot the subject that was shown to the user
  */
 public record Vote(String person, boolean yes, Instant at, String comment, String from, VoteSubject ballot) {
-    /** Characters of a comment: the record of a release keeps all of them, and has little room. */
+    /** In characters. Comments are stored in full in the release record, which has limited space. */
     public static final int LONGEST_COMMENT = 2000;
 
-    /** Values of {@link #from} are stored, and identify a vote: never reword them. */
+    /** Values of {@link #from} are stored and identify a vote, so never reword them. */
     public static final String PAGE = "page";
 
     /** Followed by the id of the click. */
@@ -31,14 +31,14 @@ public record Vote(String person, boolean yes, Instant at, String comment, Strin
         return from.equals(PAGE) ? Message.of("approval.from-page", "page") : Message.plain(from);
     }
 
-    /** A comment that was given where nobody can be told that it is too long. */
+    /** Truncates a comment from an origin where an overlong comment cannot be rejected. */
     public static String shortened(String comment) {
         return comment.length() <= LONGEST_COMMENT
                 ? comment
                 : comment.substring(0, LONGEST_COMMENT) + "… (" + comment.length() + " characters)";
     }
 
-    /** {@code alice said yes}. */
+    /** Returns a message such as {@code alice said yes}. */
     public Message message() {
         return yes
                 ? Message.of("approval.said-yes", "{0} said yes", person)

@@ -9,21 +9,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Counts votes: those for exactly this ballot, by people who may vote when they vote and when they are counted. Of a
- * person the last vote counts.
+ * Counts the votes for exactly this subject. A voter must be allowed to vote both when voting and when the votes are
+ * counted. Only each user's last vote counts.
  *
- * <p>A delegate's yes stands for one approver who has not voted. Example: alice and bob are approvers, carol is bob's
- * delegate. alice's and carol's yes are two; after a yes of bob's own it is still two, for carol has nobody left to
- * stand for.
+ * <p>A delegate's approval replaces that of one approver who has not voted. Example: alice and bob are approvers, and
+ * carol is bob's delegate. Approvals from alice and carol count as two. If bob then approves too, the count remains
+ * two, because carol no longer represents anyone.
  */
 record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory people) {
     private static final int MOST_REASONS = 5;
 
     /**
-     * What they come to.
+     * Computes the outcome of the votes.
      *
-     * @param casts in the order they came
-     * @param deadline after which nothing counts any more; empty: none
+     * @param casts the votes in order of arrival
+     * @param deadline the time at which votes stop counting; empty if there is no limit
      */
     ApprovalOutcome outcome(List<RecordedVote> casts, Instant now, Optional<Instant> deadline) {
         List<Vote> valid = valid(casts);
@@ -46,7 +46,6 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
                 : new ApprovalOutcome.Open(yes, needed, rules.window().flatMap(window -> window.opens(now)));
     }
 
-    /** One more than the quorum where an author who is not known may be among those who say yes. */
     /** The objection to a vote whose subject has changed. */
     static Message outdated(Message changes) {
         return Message.of("approval.outdated", "it was for something else: changed meanwhile is {0}", changes);
@@ -56,7 +55,10 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
         return rules.quorum() + (oneMore().isPresent() ? 1 : 0);
     }
 
-    /** Why that is so, in words; empty: the quorum is enough. */
+    /**
+     * Returns the reason why one approval more than the quorum is required, or empty if the quorum is enough. The extra
+     * vote is needed if an unidentified author could be among those who approve.
+     */
     Optional<Message> oneMore() {
         List<Message> unknown = rules.separateDuties() ? people.unknownAuthors() : List.of();
         if (unknown.isEmpty()) {
@@ -74,7 +76,7 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
                 Message.list(reasons)));
     }
 
-    /** Why a vote does not count now; empty: it does. */
+    /** Returns the reason why the vote does not currently count, or empty if it counts. */
     Optional<Message> objection(Vote vote) {
         Optional<Message> changed = vote.ballot().changes(ballot);
         if (changed.isPresent()) {
@@ -98,7 +100,7 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
                 : Optional.empty();
     }
 
-    /** The last vote of each person, if it counts. */
+    /** Returns each user's last valid vote. */
     private List<Vote> valid(List<RecordedVote> casts) {
         Map<String, Vote> last = new LinkedHashMap<>();
         for (RecordedVote cast : casts) {
@@ -109,7 +111,10 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
         return List.copyOf(last.values());
     }
 
-    /** Whom the votes stand for, each once, and whose they are: approvers first, then delegates for who is left. */
+    /**
+     * Maps each represented approver to the voter. Direct votes are assigned first, then delegates fill in for the
+     * remaining approvers.
+     */
     private Map<String, String> seats(List<Vote> valid) {
         Map<String, String> seats = new LinkedHashMap<>();
         List<Vote> delegates = new ArrayList<>();
@@ -135,7 +140,10 @@ record VoteCounter(ApprovalRules rules, VoteSubject ballot, ApproverDirectory pe
                         || !principals(people.key(person)).isEmpty());
     }
 
-    /** Approvers whom a delegate may stand for; who may not vote cannot have it done by another. */
+    /**
+     * Returns the approvers that a delegate may represent. An approver who may not vote cannot vote through a delegate
+     * either.
+     */
     private List<String> principals(String delegate) {
         return rules.delegates().entrySet().stream()
                 .filter(each -> people.key(each.getValue()).equals(delegate))

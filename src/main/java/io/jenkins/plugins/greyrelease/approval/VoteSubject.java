@@ -7,28 +7,28 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a vote is about and bound to: it counts for exactly this and for nothing else. All parts are empty where the
- * approval belongs to no release.
+ * The subject of a vote. A vote counts only for exactly this subject. All fields are empty if the approval is not part
+ * of a release.
  *
- * @param release id of the release
+ * @param release the release id
  * @param app the Deployment's name
- * @param plan the plan's whole hash
- * @param image what is released, by digest where it is known
- * @param batch which batch was done, such as {@code 1/3}
- * @param cluster where; several, separated by blanks, if a batch covers them
+ * @param plan the full hash of the plan
+ * @param image the released image, by digest if known
+ * @param batch the completed batch, such as {@code 1/3}
+ * @param cluster the clusters of the batch, separated by spaces
  */
 public record VoteSubject(String release, String app, String plan, String image, String batch, String cluster) {
-    /** That of an approval outside of any release. */
+    /** The subject of an approval outside any release. */
     public static final VoteSubject NONE = new VoteSubject("", "", "", "", "", "");
 
     private static final int MOST_NAMED = 10;
 
-    /** Whether it belongs to a release. */
+    /** Whether the approval is part of a release. */
     public boolean ofRelease() {
         return !release.isEmpty();
     }
 
-    /** The parts that differ from a newer one, in words, such as {@code the batch (1/3, now 2/3)}. */
+    /** Describes the fields that differ in a newer subject, such as {@code the batch (1/3, now 2/3)}. */
     public Optional<Message> changes(VoteSubject newer) {
         Map<String, String> now = newer.parts();
         return parts().entrySet().stream()
@@ -42,7 +42,7 @@ public record VoteSubject(String release, String app, String plan, String image,
                 .reduce((first, next) -> Message.of("approval.enumeration", "{0}, {1}", first, next));
     }
 
-    /** Its parts by name, in order. */
+    /** Returns the fields by name, in order. */
     public Map<String, String> parts() {
         Map<String, String> parts = new LinkedHashMap<>();
         parts.put("release", release);
@@ -54,12 +54,15 @@ public record VoteSubject(String release, String app, String plan, String image,
         return parts;
     }
 
-    /** For people: {@code batch 1/3 of cart in gd9-a, image …, plan 3f9a0b12c4d5}; empty outside of a release. */
+    /**
+     * Returns text such as {@code batch 1/3 of cart in gd9-a, image …, plan 3f9a0b12c4d5}, or an empty string outside a
+     * release.
+     */
     public String words() {
         return message().text();
     }
 
-    /** The same as a message. */
+    /** Returns the description as a translatable message. */
     public Message message() {
         return ofRelease()
                 ? Message.of(

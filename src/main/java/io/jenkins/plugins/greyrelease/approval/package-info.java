@@ -1,5 +1,5 @@
 /**
- * Approvals: what a vote is bound to, whose vote counts, when it is enough, and the record of it all. Pure values: who
- * people are is asked through {@link io.jenkins.plugins.greyrelease.approval.ApproverDirectory}, time is handed in.
+ * The approval model: vote subjects, voting rules, quorums and the approval record. The classes are pure values. Users
+ * are looked up through {@link io.jenkins.plugins.greyrelease.approval.ApproverDirectory}, and the time is passed in.
  */
 package io.jenkins.plugins.greyrelease.approval;

@@ -21,29 +21,29 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 
 /**
- * Whatever people do in whatever order: what was approved has a quorum for exactly what is asked. The oracle below
- * knows who was what when, and nothing of how votes are counted.
+ * Checks that, for any sequence of events, an approval has a quorum for exactly the current subject. The oracle tracks
+ * each user's roles over time and is independent of the counting code.
  *
- * <p>Does not check: delegates and windows, which {@link ApprovalTest} does.
+ * <p>Delegates and windows are covered by {@link ApprovalTest}.
  */
 class ApprovalPropertiesTest {
     private static final List<String> NAMES = List.of("alice", "bob", "carol", "dave");
     private static final Instant END = Town.DAWN.plus(Duration.ofMinutes(3));
 
     /**
-     * Something that happens.
+     * A generated event.
      *
-     * @param who a person, or which of the ballots
-     * @param shown on which of the ballots a vote was given: the open one (0), or an older page that was left open
+     * @param who the index of a user or of a subject
+     * @param shown the subject that a vote was cast on: 0 for the current subject, or a higher number for a stale page
      */
     record Event(Kind kind, int who, int shown) {}
 
     enum Kind {
         YES,
         YES_TWICE,
-        /** The ticket is brought to an approving status, on what it shows or showed before. */
+        /** The ticket moves to an approving status while it shows the current or an earlier subject. */
         TICKET_YES,
-        /** What the ticket said last is told again, as after a restart. */
+        /** The ticket's last vote is reported again, as after a restart. */
         TICKET_TOLD_AGAIN,
         TICKET_MOVED_ON,
         NO,
@@ -97,7 +97,7 @@ class ApprovalPropertiesTest {
         }
     }
 
-    /** One approval by two of a group, in which dave started the run. */
+    /** An approval that needs two members of a group. dave started the run. */
     private static final class Story {
         private final Town town = new Town().group("ops", "alice", "bob", "dave");
         private final List<VoteSubject> ballots = new ArrayList<>(List.of(ballot(0, 0, 0, 0)));
@@ -108,10 +108,10 @@ class ApprovalPropertiesTest {
                 ballots.get(0),
                 Town.DAWN,
                 Optional.of(END));
-        /** What the oracle saw: yes votes by people who might vote just then, by ballot. */
+        /** The oracle's record of approving votes by users who were eligible at the time, by subject. */
         private final Map<VoteSubject, Set<String>> given = new LinkedHashMap<>();
 
-        /** The vote that the ticket stands for, and whose it is if it counts as far as the oracle saw. */
+        /** The vote that the ticket represents. The next field holds its voter if the oracle considers it valid. */
         private Optional<Vote> ticket = Optional.empty();
 
         private Optional<String> byTicket = Optional.empty();
@@ -227,7 +227,7 @@ class ApprovalPropertiesTest {
         }
     }
 
-    /** Without this, the property above might never see an approval. */
+    /** Guards against the property above passing vacuously. */
     @Property(tries = 200)
     void enoughPeopleAlwaysGetItApproved(@ForAll("events") List<Event> events) {
         Story story = new Story();

@@ -15,7 +15,7 @@ class ApprovalWindowTest {
         return Instant.parse(time);
     }
 
-    /** 2026-11-19 is a Thursday, and Berlin an hour ahead. */
+    /** 2026-11-19 is a Thursday, and Berlin is at UTC+1. */
     @Test
     void itIsOpenFromItsStartForItsLengthInItsOwnTime() {
         assertThat(OFFICE.open(at("2026-11-19T07:59:59Z"))).isFalse();

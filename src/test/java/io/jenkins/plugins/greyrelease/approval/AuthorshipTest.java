@@ -29,7 +29,7 @@ class AuthorshipTest {
         return new CommitHistory(SOURCE, commits[0].id(), Arrays.asList(commits), "");
     }
 
-    /** Of people in commits, those whose names begin with a small letter are users. */
+    /** Treats commit authors whose names start with a lower-case letter as known users. */
     private static Authorship of(SourceHistory trail) {
         return Authorship.of(
                 trail,

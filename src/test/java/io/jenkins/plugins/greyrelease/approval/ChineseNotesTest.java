@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** What an approval says about its votes is read on Jenkins' pages. */
+/** Checks that approval notes, which appear on Jenkins pages, are translated into Chinese. */
 class ChineseNotesTest {
     private static final Pattern ENGLISH = Pattern.compile("[a-z]+ [a-z]+ [a-z]+");
     private static final VoteSubject FIRST = new VoteSubject("r1", "cart", "a1b2", "cart@sha256:1", "1/3", "gd9-a");
@@ -27,7 +27,7 @@ class ChineseNotesTest {
         return Approval.ask("a1", "Go on?", rules, FIRST, Town.DAWN, Optional.of(Town.DAWN.plus(Duration.ofHours(1))));
     }
 
-    /** Parts of a sentence that have no translation stay English. */
+    /** Fails on any untranslated part of a sentence, which would remain in English. */
     private void assertChinese(Approval approval) {
         assertThat(approval.notes())
                 .extracting(note -> reader.language().of(note.message()))

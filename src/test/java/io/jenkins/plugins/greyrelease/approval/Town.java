@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** People of a test, who gain and lose roles, and a clock for their votes. */
+/** A fake approver directory whose users can gain and lose roles, with a clock for their votes. */
 public final class Town implements ApproverDirectory {
     static final Instant DAWN = Instant.parse("2026-01-05T08:00:00Z");
 
@@ -24,7 +24,7 @@ public final class Town implements ApproverDirectory {
     public final Set<String> outside = new TreeSet<>();
     Instant now = DAWN;
 
-    /** With people who belong to nothing but a group of this name. */
+    /** Adds the users to a group. */
     public Town group(String group, String... people) {
         for (String person : people) {
             groups.computeIfAbsent(key(person), none -> new TreeSet<>()).add(group);
@@ -76,7 +76,7 @@ public final class Town implements ApproverDirectory {
         return mayStop.contains(key(person));
     }
 
-    /** Everybody has the same name everywhere, but for strangers. */
+    /** Maps each account to the user of the same name, except for those in {@code strangers}. */
     @Override
     public Optional<String> known(Account account) {
         return Optional.of(account.name().isEmpty() ? account.email().split("@")[0] : account.name())
