@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Reads what a decision about one app in one cluster needs. Changes nothing. */
+/** Reads the objects and metrics needed for a scaling decision about one app in one cluster. */
 final class AppReader {
     private final Cluster cluster;
     private final AutoscaledApp app;
@@ -27,7 +27,7 @@ final class AppReader {
         this.queries = queries;
     }
 
-    /** Fails with the first {@link KubeException}; KEDA's absence is none. */
+    /** Fails with the first {@link KubeException}. A cluster without KEDA is not an error. */
     CompletableFuture<ScaledAppSnapshot> look() {
         return cluster.get(Kind.DEPLOYMENT, app.namespace(), app.app()).thenCompose(this::around);
     }
@@ -52,7 +52,7 @@ final class AppReader {
         return cause instanceof KubeException kube && kube.reason() == KubeException.Reason.NOT_FOUND;
     }
 
-    /** One reading for each policy, in order. Never fails. */
+    /** Returns one reading for each policy, in order. Never fails. */
     CompletableFuture<List<MetricReading>> measure(ScaledAppSnapshot objects) {
         List<CompletableFuture<MetricReading>> asked =
                 app.gauges().stream().map(source -> measure(source, objects)).toList();

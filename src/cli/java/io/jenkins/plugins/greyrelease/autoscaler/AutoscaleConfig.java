@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What {@code grey autoscale} is told by its file.
+ * The configuration file of {@code grey autoscale}.
  *
- * @param every how often each app is looked at
- * @param apps at least one; each only once
+ * @param every the polling interval for each app
+ * @param apps at least one app, without duplicates
  */
 public record AutoscaleConfig(Duration every, List<AutoscaledApp> apps) {
     private static final Duration EVERY = Duration.ofSeconds(15);
@@ -31,12 +31,10 @@ public record AutoscaleConfig(Duration every, List<AutoscaledApp> apps) {
     }
 
     /**
-     * Reads the file.
+     * Parses the file.
      *
-     * @param file its name, for messages
-     * @param text its content
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong, each with its
-     *     line
+     * @param file the file name, for messages
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing every error with its line number
      */
     public static AutoscaleConfig read(String file, String text) {
         Problems problems = new Problems();

@@ -14,21 +14,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Scales all apps of a configuration in all their clusters.
+ * Scales all configured apps in all their clusters.
  *
- * <p>Threads: thread-safe; the log is written to from the scheduler's threads.
+ * <p>Thread-safe. The log is written from the scheduler's threads.
  */
 public final class AutoscaleService {
     private final List<Autoscaler> autoscalers = new ArrayList<>();
 
     /**
-     * Begins nothing before {@link #start}.
+     * Nothing runs until {@link #start} is called.
      *
-     * @param ids names this process in leases
-     * @param queries answers the policies that are queries
-     * @param log hears every decision, one line each
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException naming every app whose clusters are unknown, or
-     *     not open to its namespace
+     * @param ids generates the holder identity of this process for Leases
+     * @param queries evaluates query policies
+     * @param log receives one line for each decision
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing every app whose clusters are unknown or
+     *     do not allow its namespace
      */
     public AutoscaleService(
             AutoscaleConfig config,
@@ -60,18 +60,17 @@ public final class AutoscaleService {
         problems.throwIfAny("autoscale");
     }
 
-    /** Begins, everywhere. */
     public void start() {
         autoscalers.forEach(Autoscaler::start);
     }
 
-    /** Ends; the answer comes when all leases are given up, and never fails. */
+    /** Stops scaling. The future completes when all Leases are released, and never fails. */
     public CompletableFuture<Void> stop() {
         return CompletableFuture.allOf(
                 autoscalers.stream().map(Autoscaler::stop).toArray(CompletableFuture<?>[]::new));
     }
 
-    /** A line for each app and cluster: what would be done now. Changes nothing, needs no lease, and never fails. */
+    /** Returns the current decision for each app and cluster without applying it. Needs no Lease and never fails. */
     public CompletableFuture<List<ScalingPreview>> preview() {
         return Futures.all(autoscalers.stream().map(Autoscaler::preview).toList());
     }

@@ -6,11 +6,10 @@ import java.util.List;
 /**
  * An app that {@code grey autoscale} scales.
  *
- * @param namespace of its Deployment
- * @param app name of its Deployment
- * @param clusters names or {@code label:value}; empty: all
- * @param rules bounds and speed, in each cluster
- * @param gauges at least one; the one that wants the most pods wins
+ * @param app the Deployment's name
+ * @param clusters names or {@code label:value} selectors; empty for all clusters
+ * @param rules the replica limits and cooldowns, applied per cluster
+ * @param gauges at least one; the target that requires the most pods wins
  */
 public record AutoscaledApp(
         String namespace, String app, List<String> clusters, ScalingRules rules, List<ScalingTarget> gauges) {

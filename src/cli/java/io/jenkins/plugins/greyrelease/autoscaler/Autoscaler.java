@@ -18,23 +18,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Scales one app in one cluster: looks at it every few seconds while it holds the lease, decides, and writes
- * {@code spec.replicas} of the Deployment under the version it saw. While a release of the app is under way, or another
- * autoscaler scales it, it waits and reports that.
+ * Scales one app in one cluster. While it holds the Lease, it polls the app every few seconds and writes the
+ * Deployment's {@code spec.replicas}, conditional on the resource version that it read. It waits, and logs the reason,
+ * while a release is in progress or another autoscaler manages the app.
  *
- * <p>Every change is one line of the log with the figures it was decided on, and so is everything that keeps it from
- * changing something, once until that is another.
+ * <p>Every change is logged with the metrics behind it. A reason for not scaling is logged once, until the reason
+ * changes.
  *
- * <p>Threads: everything happens one after the other on the scheduler's.
+ * <p>All work runs serially on the scheduler's threads.
  */
 final class Autoscaler {
     private static final Duration AFTER_LOSS = Duration.ofSeconds(30);
     private static final Duration AFTER_CONFLICT = Duration.ofSeconds(1);
 
-    /** What all autoscalers of one process share. */
+    /** The dependencies shared by all autoscalers in a process. */
     record Surroundings(Scheduler scheduler, Leases leases, MetricQueries queries, Consumer<String> log) {}
 
-    /** Makes leases. */
+    /** A factory for Lease keepers. */
     @FunctionalInterface
     interface Leases {
         LeaseKeeper of(Cluster cluster, AutoscaledApp app, SerialExecutor serial);
@@ -61,12 +61,12 @@ final class Autoscaler {
         this.serial = new SerialExecutor(around.scheduler(), this::broken);
     }
 
-    /** Begins; nothing is changed before the lease is held. */
+    /** Starts the loop. Nothing is changed until the Lease is acquired. */
     void start() {
         serial.execute(this::lead);
     }
 
-    /** Ends; the answer comes when the lease is given up, and never fails. */
+    /** Stops the loop. The future completes when the Lease is released, and never fails. */
     CompletableFuture<Void> stop() {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         serial.execute(() -> {
@@ -80,7 +80,7 @@ final class Autoscaler {
         return ended;
     }
 
-    /** What would be done now, in words, without a lease; changes nothing, and never fails. */
+    /** Describes the current decision without applying it. Needs no Lease and never fails. */
     CompletableFuture<ScalingPreview> preview() {
         return reader.look()
                 .thenCompose(objects -> objects.obstacle()
@@ -119,7 +119,7 @@ final class Autoscaler {
         }
     }
 
-    /** A look under a lease that was lost meanwhile ends there; the next lease has looks of its own. */
+    /** Does nothing if the given Lease has been lost. The next Lease starts its own reconcile loop. */
     private void look(LeaseKeeper mine) {
         if (stopped || lease != mine) {
             return;
@@ -141,7 +141,7 @@ final class Autoscaler {
                 }));
     }
 
-    /** @param move null where something forbids any */
+    /** @param move null if scaling is blocked */
     private record Seen(ScaledAppSnapshot objects, ScalingDecision move) {}
 
     private ScalingDecision decide(ScaledAppSnapshot objects, List<MetricReading> readings) {
@@ -178,9 +178,10 @@ final class Autoscaler {
     }
 
     /**
-     * Of a write whose fate is unknown it is taken that it was done: the next step up or down waits.
+     * Handles the result of a write. A write with an unknown outcome is assumed to have succeeded, so the cooldown
+     * applies.
      *
-     * @return false if somebody else's change came first
+     * @return false if the write conflicted with another client's change
      */
     private boolean written(Scale scale, Throwable failure) {
         Duration now = around.scheduler().elapsed();
@@ -215,7 +216,7 @@ final class Autoscaler {
         }
     }
 
-    /** That nothing is to be done is said when its reason is a new one, not at every look. */
+    /** Logs a decision not to scale only when the reason changes, not on every poll. */
     private void stay(String says) {
         String kind = says.replaceAll("[0-9.]+(e\\+?\\d+)?", "#");
         if (!kind.equals(lastSaid)) {

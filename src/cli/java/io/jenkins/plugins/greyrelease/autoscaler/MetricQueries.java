@@ -2,14 +2,17 @@ package io.jenkins.plugins.greyrelease.autoscaler;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Who answers policies that are queries. */
+/** Evaluates the queries of scaling policies. */
 @FunctionalInterface
 public interface MetricQueries {
 
-    /** What a query of this app says now; never fails, since what goes wrong is a {@link MetricReading.Failed}. */
+    /** Returns the current value of a query. Never fails: errors are returned as {@link MetricReading.Failed}. */
     CompletableFuture<MetricReading> read(AutoscaledApp app, ScalingTarget.Query source);
 
-    /** Nobody, for this reason: where time is virtual no real server may be asked. */
+    /**
+     * Returns an implementation that fails every query with this reason. Real servers must not be called in virtual
+     * time.
+     */
     static MetricQueries unanswered(String why) {
         return (app, source) -> CompletableFuture.completedFuture(new MetricReading.Failed(source.name(), why));
     }

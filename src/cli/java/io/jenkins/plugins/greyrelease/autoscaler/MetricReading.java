@@ -3,26 +3,26 @@ package io.jenkins.plugins.greyrelease.autoscaler;
 import java.util.Map;
 import java.util.Set;
 
-/** What one policy, a metric with a target for each pod, was found to be at one moment. */
+/** One reading of a scaling policy, which is a metric with a per-pod target. */
 public sealed interface MetricReading {
 
-    /** The metric's name, for people. */
+    /** The display name of the metric. */
     String policy();
 
     /**
-     * A figure that came.
+     * A successful reading.
      *
-     * @param target what one pod should use, more than 0, in the metric's own unit
-     * @param sum what the measured pods use together, in the same unit
-     * @param measured how many pods {@code sum} is of; {@link #WHOLE} if it is of the app as a whole
-     * @param silent pods that exist and said nothing that counts: without a sample, or not ready
+     * @param target the positive per-pod target, in the metric's unit
+     * @param sum the total usage of the measured pods, in the same unit
+     * @param measured the number of pods included in {@code sum}, or {@link #WHOLE} for an app-wide metric
+     * @param silent the number of pods that have no sample or are not ready
      */
     record Measured(String policy, double target, double sum, int measured, int silent) implements MetricReading {
 
-        /** {@link #measured} of a figure that is of the app, however many pods there are: a queue, a request rate. */
+        /** The value of {@link #measured} for an app-wide metric, such as a queue length or request rate. */
         public static final int WHOLE = -1;
 
-        /** Throws IllegalArgumentException for a target that is not more than 0, or a sum that is negative. */
+        /** @throws IllegalArgumentException if the target is not positive or the sum is negative */
         public Measured {
             if (!(target > 0) || !(sum >= 0) || Double.isInfinite(sum)) {
                 throw new IllegalArgumentException(
@@ -30,36 +30,38 @@ public sealed interface MetricReading {
             }
         }
 
-        /** The fewest pods this can mean: those that say nothing are taken to be idle. {@code sum / target}. */
+        /**
+         * Returns the lower bound of pods needed, {@code sum / target}, which assumes that unmeasured pods are idle.
+         */
         double least() {
             return sum / target;
         }
 
         /**
-         * The most pods this can mean: each pod that says nothing, or that is wanted and is not there yet, is taken to
-         * use its whole target.
+         * Returns the upper bound of pods needed, which assumes that every unmeasured or not yet created pod uses its
+         * full target.
          *
-         * <p>Example: 10 pods wanted, 8 of them use 700m together, target 100m: from 7 to 9 pods.
+         * <p>Example: with 10 desired pods, of which 8 use 700m in total, and a target of 100m, 7 to 9 pods are needed.
          */
         double most(int current) {
             return measured == WHOLE ? least() : least() + Math.max(silent, current - measured);
         }
     }
 
-    /** A figure that did not come; why, in words. */
+    /** A reading that could not be obtained. */
     record Failed(String policy, String why) implements MetricReading {}
 
-    /** A figure of the app as a whole. */
+    /** Creates a reading of an app-wide metric. */
     static MetricReading whole(String policy, double target, double sum) {
         return new Measured(policy, target, sum, Measured.WHOLE, 0);
     }
 
     /**
-     * Figures of single pods.
+     * Creates a reading from per-pod samples.
      *
-     * @param ready names of the pods that serve
-     * @param others how many more there are that are neither ending nor failed
-     * @param samples by pod; those of pods that are not ready do not count
+     * @param ready the names of the ready pods
+     * @param others the number of other pods that are neither terminating nor failed
+     * @param samples by pod name; samples of unready pods are ignored
      */
     static MetricReading ofPods(
             String policy, double target, Set<String> ready, int others, Map<String, Double> samples) {

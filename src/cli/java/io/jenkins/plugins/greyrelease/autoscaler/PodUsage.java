@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What pods use, from the metrics API. A pod counts as ready once a whole window was measured since it turned ready:
- * what a pod uses while it starts says nothing about its load. Pure.
+ * Computes pod usage from metrics API samples. A sample counts only if its whole window lies after the pod became
+ * ready, because usage during startup does not reflect the load. Performs no I/O.
  */
 final class PodUsage {
     private static final BigDecimal MILLI = BigDecimal.valueOf(1000);
@@ -81,14 +81,14 @@ final class PodUsage {
         return shown(sample.used().getOrDefault(resource, BigDecimal.ZERO), resource);
     }
 
-    /** CPU in millicores: the figures people know. */
+    /** Converts CPU to millicores, the unit that users expect. */
     private static double shown(BigDecimal amount, String resource) {
         return ("cpu".equals(resource) ? amount.multiply(MILLI) : amount).doubleValue();
     }
 
     /**
-     * What the pod requests for itself, else what its containers and sidecars request together; empty if one requests
-     * nothing. As upstream's calculatePodRequests has it (replica_calculator.go).
+     * Returns the pod-level request if set, otherwise the sum over its containers and sidecars, or empty if any of them
+     * has no request. Follows upstream's calculatePodRequests (replica_calculator.go).
      */
     private static Optional<BigDecimal> request(PodSpec spec, String resource) {
         if (spec.getResources() != null

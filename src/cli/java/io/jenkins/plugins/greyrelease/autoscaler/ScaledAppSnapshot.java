@@ -15,12 +15,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What was read of an app in one cluster at one moment.
+ * A snapshot of an app's objects in one cluster.
  *
- * @param deployment live
- * @param pods under its selector
- * @param hpas all of the namespace
- * @param scaledObjects all of the namespace
+ * @param pods the pods that match the Deployment's selector
+ * @param hpas all HPAs in the namespace
+ * @param scaledObjects all KEDA ScaledObjects in the namespace
  */
 record ScaledAppSnapshot(
         Deployment deployment,
@@ -32,7 +31,10 @@ record ScaledAppSnapshot(
         return Objects.requireNonNullElse(deployment.getSpec().getReplicas(), 1);
     }
 
-    /** The rules with room for the pods that a failover has moved here, whose load may not have arrived yet. */
+    /**
+     * Raises the replica limits by the pods that a failover has moved to this cluster, because their load may not have
+     * arrived yet.
+     */
     ScalingRules withGuests(String cluster, ScalingRules rules) {
         Placement placement = MoveLabels.read(cluster, deployment, true);
         return new ScalingRules(
@@ -44,7 +46,7 @@ record ScaledAppSnapshot(
                 rules.panic());
     }
 
-    /** Why nothing may be changed now; empty if it may. */
+    /** Returns the reason why scaling is blocked, or empty if it is allowed. */
     Optional<String> obstacle() {
         HpaContext around = new HpaContext(deployment, pods, hpas, scaledObjects, List.of(), List.of());
         if (around.release().isPresent()) {

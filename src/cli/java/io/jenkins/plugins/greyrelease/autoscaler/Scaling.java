@@ -11,53 +11,53 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How many pods an app should have: of several policies the one that wants the most wins.
+ * Computes the desired number of pods for an app. With several policies, the highest result wins.
  *
- * <p>A policy wants {@code ceil(sum of usage / target)} pods. Within the tolerance nothing is done. A step up comes at
- * most every {@code upCooldown}, unless the load is more than {@code panic} times what the pods are there for; a step
- * down waits {@code downCooldown} after the last step either way.
+ * <p>A policy requires {@code ceil(sum of usage / target)} pods. Nothing changes within the tolerance. Scale-ups are at
+ * least {@code upCooldown} apart, unless the load exceeds {@code panic} times the pods' combined target. A scale-down
+ * waits {@code downCooldown} after the last change in either direction.
  *
- * <p>Examples, with the usual rules (5 %, 3 and 5 minutes, 1.4) and 10 pods whose target is 100m:
+ * <p>Examples with the default rules (5 %, 3 and 5 minutes, 1.4) and 10 pods with a target of 100m:
  *
  * <ul>
- *   <li>1,040m in all: 4 % over, within the tolerance, 10 pods stay.
- *   <li>1,110m: 12 pods, if the last step up was 3 minutes ago; else it waits.
- *   <li>1,410m: 15 pods at once, for 1.41 is over 1.4.
- *   <li>620m: 7 pods, if nothing was changed for 5 minutes.
- *   <li>700m of 8 pods, 2 pods say nothing: between 7 and 9 pods, so 9.
- *   <li>900m of 8 pods, 2 pods say nothing: between 9 and 11 pods: 10 stay, whatever the silent ones do.
+ *   <li>1,040m in total: 4 % over is within the tolerance, so the count stays at 10.
+ *   <li>1,110m: 12 pods, once 3 minutes have passed since the last scale-up.
+ *   <li>1,410m: 15 pods immediately, because 1.41 exceeds 1.4.
+ *   <li>620m: 7 pods, if nothing has changed for 5 minutes.
+ *   <li>700m from 8 pods, 2 pods without samples: 7 to 9 pods are needed, so 9.
+ *   <li>900m from 8 pods, 2 pods without samples: 9 to 11 pods are needed, so the count stays at 10.
  * </ul>
  *
- * <p>Other than the autoscaler of Kubernetes (1.34, {@code replica_calculator.go} and {@code horizontal.go}):
+ * <p>Comparison with the Kubernetes HPA (1.34, {@code replica_calculator.go} and {@code horizontal.go}):
  *
  * <ul>
- *   <li>It measures against the pods that are <em>wanted</em>; Kubernetes takes the average of the ready ones times
- *       their number, and so shrinks an app to what is ready of it: of 10 pods 5 are ready and use 90 % of their target
- *       each, then it wants 5, this one 10.
- *   <li>Pods without a figure are idle on the way up and at their target on the way down. Kubernetes does the same,
- *       except that with a utilisation they are at their full request then, and that unready ones do not count at all.
- *   <li>Cool-downs are counted from the last change. Kubernetes looks for the highest wish of the last 5 minutes before
- *       it goes down, and limits the speed up to twice the pods (or 4 more) in 15 seconds.
- *   <li>The tolerance is 5 %, not 10 %, and it is held against all the pods, not against those that are measured.
- *   <li>Several policies: the same, the highest wins, and with one that gives no figure it never goes down.
+ *   <li>Usage is compared with the <em>desired</em> pods. The HPA multiplies the average of the ready pods by their
+ *       number, and so shrinks an app to its ready pods. If 5 of 10 pods are ready and each uses 90 % of its target,
+ *       the HPA computes 5 and this class computes 10.
+ *   <li>Pods without a sample count as idle when scaling up and as at their target when scaling down. The HPA does the
+ *       same, except that it assumes the full request for a utilization target and ignores unready pods.
+ *   <li>Cooldowns are measured from the last change. The HPA scales down to the highest recommendation of the last 5
+ *       minutes, and scales up by at most 100 % (or 4 pods) in 15 seconds.
+ *   <li>The tolerance is 5 % instead of 10 %, and applies to all pods instead of only the measured pods.
+ *   <li>As with the HPA, the highest policy wins, and there is no scale-down while any metric is missing.
  * </ul>
  */
 public final class Scaling {
-    /** Sums of decimal fractions are a little off: 0.1 + 0.2 of a target of 0.3 is one pod, not two. */
+    /** Absorbs floating-point error: 0.1 + 0.2 with a target of 0.3 is one pod, not two. */
     private static final double ROUNDING = 1e-9;
 
     private Scaling() {}
 
-    /** What one policy wants. */
+    /** The recommendation of one policy. */
     private record Wish(double demand, int replicas, String says) {}
 
     /**
-     * Decides.
+     * Decides whether and how far to scale.
      *
-     * @param current the pods wanted now; 0 means that somebody switched the app off, and it stays so
+     * @param current the current desired replicas; an app that a user scaled to 0 stays at 0
      * @param readings one for each policy
-     * @param past when the number was last changed
-     * @param now of the clock that {@code past} is of
+     * @param past the times of the last changes
+     * @param now the current time, on the same clock as {@code past}
      */
     public static ScalingDecision decide(
             int current, ScalingRules rules, List<MetricReading> readings, ScalingHistory past, Duration now) {

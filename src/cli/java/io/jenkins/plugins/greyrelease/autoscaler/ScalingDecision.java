@@ -1,26 +1,25 @@
 package io.jenkins.plugins.greyrelease.autoscaler;
 
-/** What {@link Scaling} decided. */
+/** A decision made by {@link Scaling}. */
 public sealed interface ScalingDecision {
 
-    /** One line for the log, with the figures it was decided on. */
+    /** A log line that includes the metrics behind the decision. */
     String says();
 
-    /** How many pods there are to be. */
+    /** The desired number of pods. */
     int replicas();
 
-    /** The number stays. */
+    /** The replica count stays the same. */
     record Stay(int replicas, String says) implements ScalingDecision {}
 
     /**
-     * The number changes.
+     * The replica count changes.
      *
-     * @param from what it was, and must still be when this is written
-     * @param replicas what it becomes; another number
+     * @param from the previous count, which must be unchanged at the time of the write
+     * @param replicas the new count
      */
     record Scale(int from, int replicas, String says) implements ScalingDecision {
 
-        /** Whether there are more afterwards. */
         public boolean up() {
             return replicas > from;
         }

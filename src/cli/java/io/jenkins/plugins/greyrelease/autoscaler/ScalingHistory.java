@@ -5,22 +5,22 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * When the number was last changed, as times of one monotonic clock.
+ * The times of the last replica changes, on a monotonic clock.
  *
- * @param up the last step up
- * @param down the last step down
+ * @param up the last scale-up
+ * @param down the last scale-down
  */
 public record ScalingHistory(Optional<Duration> up, Optional<Duration> down) {
 
     /**
-     * What somebody who begins to look assumes: there may have been a step down just now, so the next one waits its
-     * cool-down. A step up does not.
+     * Returns the history to assume at startup. A scale-down may have just happened, so the next scale-down waits for
+     * its cooldown. A scale-up does not wait.
      */
     public static ScalingHistory unknown(Duration now) {
         return new ScalingHistory(Optional.empty(), Optional.of(now));
     }
 
-    /** With this move done at {@code now}. */
+    /** Returns the history after applying this decision at {@code now}. */
     public ScalingHistory and(ScalingDecision move, Duration now) {
         if (!(move instanceof ScalingDecision.Scale scale)) {
             return this;
@@ -28,12 +28,12 @@ public record ScalingHistory(Optional<Duration> up, Optional<Duration> down) {
         return scale.up() ? new ScalingHistory(Optional.of(now), down) : new ScalingHistory(up, Optional.of(now));
     }
 
-    /** How long a step up still has to wait; zero if it need not. */
+    /** Returns the remaining scale-up cooldown, or zero. */
     Duration untilUp(ScalingRules rules, Duration now) {
         return left(up, rules.upCooldown(), now);
     }
 
-    /** How long a step down still has to wait after the last step either way; zero if it need not. */
+    /** Returns the remaining scale-down cooldown since the last change in either direction, or zero. */
     Duration untilDown(ScalingRules rules, Duration now) {
         Duration afterUp = left(up, rules.downCooldown(), now);
         Duration afterDown = left(down, rules.downCooldown(), now);

@@ -4,11 +4,11 @@ import io.jenkins.plugins.greyrelease.kube.KubeException;
 import java.util.Optional;
 
 /**
- * What the autoscaler would do now for one app in one cluster.
+ * The decision that the autoscaler would currently make for one app in one cluster.
  *
  * @param app as {@code namespace/name}
  * @param line the decision or the error, for the log
- * @param failure why no decision could be made
+ * @param failure the error that prevented a decision
  */
 public record ScalingPreview(String app, String line, Optional<Throwable> failure) {
 

@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.autoscaler;
 import java.math.BigDecimal;
 import java.net.URI;
 
-/** Where a policy's figure comes from, and what one pod should have of it. */
+/** The metric source of a scaling policy and its per-pod target. */
 public sealed interface ScalingTarget {
 
     /** The policy's name, in the log. */
@@ -13,8 +13,8 @@ public sealed interface ScalingTarget {
      * CPU or memory, from the metrics API.
      *
      * @param resource {@code cpu} or {@code memory}
-     * @param target cores or bytes of one pod; or of what a pod requests, 1 being all of it
-     * @param ofRequest which of the two
+     * @param target cores or bytes per pod, or a fraction of the pod's request
+     * @param ofRequest whether the target is a fraction of the request
      */
     record Resource(String resource, BigDecimal target, boolean ofRequest) implements ScalingTarget {
         @Override
@@ -24,10 +24,10 @@ public sealed interface ScalingTarget {
     }
 
     /**
-     * A query of Prometheus: the sum of what it answers is of the app as a whole.
+     * A Prometheus query whose results are summed into one app-wide value.
      *
-     * @param server address, without {@code /api/v1/query}
-     * @param target what one pod should have of it, more than 0
+     * @param server the URL, without {@code /api/v1/query}
+     * @param target the positive per-pod target
      */
     record Query(String name, URI server, String query, double target) implements ScalingTarget {}
 }

@@ -13,13 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What one pod used, by the metrics API. Read from the plain object: fabric8 7.3.1 takes a window of {@code 10.065s},
- * as metrics-server writes it, for 65 seconds, and one of {@code 14.999999s} for eleven days.
+ * One pod's usage from the metrics API. It is parsed from the generic object because fabric8 7.3.1 misreads the windows
+ * that metrics-server writes: {@code 10.065s} as 65 seconds, and {@code 14.999999s} as eleven days.
  *
- * @param pod its name
  * @param at the end of the window
- * @param window over which it was averaged
- * @param used by resource, of all its containers together: cores, bytes
+ * @param window the averaging period
+ * @param used the total over all containers by resource, in cores or bytes
  */
 record UsageSample(String pod, Instant at, Duration window, Map<String, BigDecimal> used) {
     private static final Pattern PART = Pattern.compile("(\\d{1,12}(?:\\.\\d{0,9})?)(h|ms|m|us|µs|ns|s)");
@@ -36,7 +35,7 @@ record UsageSample(String pod, Instant at, Duration window, Map<String, BigDecim
         used = Map.copyOf(used);
     }
 
-    /** Empty if it has no time: nobody could say whether it still holds. */
+    /** Returns empty if the sample has no timestamp, because it might be stale. */
     static Optional<UsageSample> of(GenericKubernetesResource metrics) {
         Map<String, BigDecimal> used = new TreeMap<>();
         if (metrics.get("containers") instanceof Iterable<?> containers) {
@@ -66,7 +65,7 @@ record UsageSample(String pod, Instant at, Duration window, Map<String, BigDecim
     }
 
     /**
-     * A duration as Go writes it; zero for what is none.
+     * Parses a Go duration, or returns zero if the text is not a valid duration.
      *
      * <p>Example: {@code 1m15.5s} is 75.5 seconds.
      */

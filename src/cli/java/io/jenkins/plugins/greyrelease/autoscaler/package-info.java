@@ -1,6 +1,6 @@
 /**
- * {@code grey autoscale}: a small controller that scales apps by
- * {@link io.jenkins.plugins.greyrelease.autoscaler.Scaling} where an HPA does not fit. Timers, no thread for an app;
- * one lease for an app in a cluster.
+ * {@code grey autoscale}: a small controller that scales apps with
+ * {@link io.jenkins.plugins.greyrelease.autoscaler.Scaling} where an HPA is unsuitable. It uses timers instead of a
+ * thread per app, and one Lease per app and cluster.
  */
 package io.jenkins.plugins.greyrelease.autoscaler;

@@ -4,15 +4,15 @@ import java.math.BigDecimal;
 import java.util.Map;
 
 /**
- * CPU and memory.
+ * A pair of CPU and memory amounts.
  *
- * @param cpu cores; 0: none
- * @param memory bytes; 0: none
+ * @param cpu in cores; 0 if unset
+ * @param memory in bytes; 0 if unset
  */
 public record Amounts(double cpu, double memory) {
     static final Amounts NONE = new Amounts(0, 0);
 
-    /** @param amounts by resource */
+    /** @param amounts keyed by resource name */
     static Amounts of(Map<String, BigDecimal> amounts) {
         return new Amounts(
                 amounts.getOrDefault("cpu", BigDecimal.ZERO).doubleValue(),

@@ -17,18 +17,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What an app should request, in all its clusters alike: a release brings the same template to all of them.
+ * The recommended resource requests for an app. They are the same in all clusters, because a release applies one
+ * template everywhere.
  *
- * @param clusters that run it
- * @param pods in all clusters
- * @param kind what limits it
- * @param containers none: too little is known, and a remark says what
- * @param saved what smaller requests free in all clusters
- * @param needed what larger requests take in all clusters
- * @param remarks what somebody should know before believing it
- * @param scaledBy resources whose request changes although an autoscaler goes by percent of it
- * @param basis what a release of the advice depends on
- * @param day cores of all pods
+ * @param clusters the clusters that run the app
+ * @param pods the total over all clusters
+ * @param kind the limiting resource
+ * @param containers empty if there is too little data, in which case a remark gives the reason
+ * @param saved the resources freed by smaller requests, over all clusters
+ * @param needed the additional resources for larger requests, over all clusters
+ * @param remarks caveats about the advice
+ * @param scaledBy the resources whose request changes although an autoscaler targets a percentage of that request
+ * @param basis the facts that a release of the advice depends on
+ * @param day the CPU usage of all pods by hour of day
  */
 public record AppAdvice(
         AppKey app,
@@ -42,7 +43,7 @@ public record AppAdvice(
         List<String> scaledBy,
         AdviceBasis basis,
         DayProfile day) {
-    /** Fewer hours say nothing about nights, or about days. */
+    /** The data must cover at least one full day and night. */
     private static final int LEAST_HOURS = 24;
 
     public AppAdvice {
@@ -55,7 +56,7 @@ public record AppAdvice(
     /** An app in one cluster. */
     record Place(String cluster, DeployedApp app, AppUsage usage, NodeUsage nodes) {}
 
-    /** @param places one for each cluster that runs it, at least one */
+    /** @param places one for each cluster that runs the app; not empty */
     static AppAdvice of(Week week, ZoneId zone, List<Place> places) {
         AppKey key = places.get(0).app().key();
         List<String> clusters = places.stream().map(Place::cluster).toList();
@@ -126,7 +127,7 @@ public record AppAdvice(
                 .toList();
     }
 
-    /** The highest memory limit under which the container was killed; infinite if that is not known. */
+    /** Returns the highest memory limit at which the container was OOM-killed, or infinity if unknown. */
     private static double killedAt(List<Place> places, String container) {
         return places.stream()
                 .flatMap(place -> place.usage().killedIn().getOrDefault(container, Set.of()).stream()
@@ -137,7 +138,7 @@ public record AppAdvice(
                 .orElse(Double.POSITIVE_INFINITY);
     }
 
-    /** Why nothing is advised: a cluster of which nothing is known may need more than the others. */
+    /** Returns the reasons for giving no advice. A cluster without data may need more than the others. */
     private static List<String> gaps(List<Place> places) {
         List<String> gaps = new ArrayList<>();
         for (Place each : places) {
@@ -239,7 +240,7 @@ public record AppAdvice(
                 .toList();
     }
 
-    /** What other requests free and take. */
+    /** Accumulates the resources freed and needed by the advised requests. */
     private static final class Change {
         private Amounts saved = Amounts.NONE;
         private Amounts needed = Amounts.NONE;
@@ -264,7 +265,7 @@ public record AppAdvice(
         }
     }
 
-    /** Whether a container should request more. */
+    /** Whether any container should request more. */
     public boolean isTooSmall() {
         return containers.stream().anyMatch(each -> isBelow(each.cpu()) || isBelow(each.memory()));
     }
@@ -273,7 +274,7 @@ public record AppAdvice(
         return advice.size() == ResourceAdvice.Size.TOO_SMALL || advice.size() == ResourceAdvice.Size.NONE;
     }
 
-    /** Whether another request is advised for a container. */
+    /** Whether a different request is advised for any container. */
     public boolean changes() {
         return containers.stream().anyMatch(ContainerAdvice::changes);
     }

@@ -1,14 +1,14 @@
 package io.jenkins.plugins.greyrelease.capacity;
 
-/** What limits an app: the resource that nodes full of its pods would run out of first. */
+/** The resource that limits an app: nodes filled with its pods would run out of this resource first. */
 public enum AppKind {
     CPU("CPU"),
     MEMORY("memory"),
     DISK("I/O");
 
-    /** Bytes to and from disks for each second of CPU time: a core that computes seldom moves as much. */
+    /** The threshold in bytes of disk I/O per CPU second. CPU-bound work rarely reaches it. */
     private static final double DISK_BOUND = 20e6;
-    /** Bytes to and from disks in a second, of all pods: fewer are no load for a disk. */
+    /** In bytes of disk I/O per second, over all pods. A lower rate is negligible for a disk. */
     private static final double LEAST_DISK = 1e6;
 
     private final String words;
@@ -17,22 +17,22 @@ public enum AppKind {
         this.words = words;
     }
 
-    /** For people, before "-bound". */
+    /** The display name, as used before "-bound". */
     public String words() {
         return words;
     }
 
     /**
-     * Decides.
+     * Classifies an app.
      *
-     * <p>Example: a pod of 500m and 1 GiB on nodes with 4 GiB for each core. Its CPU takes an eighth of such a node
-     * with 4 cores, its memory a sixteenth: CPU.
+     * <p>Example: a pod uses 500m and 1 GiB on nodes with 4 GiB per core. On a 4-core node, it takes an eighth of the
+     * CPU and a sixteenth of the memory, so it is CPU-bound.
      *
-     * @param pod what one uses
-     * @param cpuSeconds of all pods
-     * @param disk bytes of all pods in the same time
-     * @param seconds of that time
-     * @param memoryOfACore bytes that nodes have for each core
+     * @param pod the usage of one pod
+     * @param cpuSeconds the CPU time of all pods during the period
+     * @param disk the bytes of disk I/O of all pods during the period
+     * @param seconds the length of the period
+     * @param memoryOfACore the nodes' memory per core, in bytes
      */
     static AppKind of(Amounts pod, double cpuSeconds, double disk, double seconds, double memoryOfACore) {
         if (disk > LEAST_DISK * seconds && disk > DISK_BOUND * cpuSeconds) {

@@ -8,19 +8,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What an app used in one cluster in a week.
+ * An app's resource usage in one cluster during a week.
  *
- * @param containers by name
- * @param hours cores of all its pods in each hour of the week; NaN: nothing is known
- * @param versions when the pods of each version were seen first, oldest first
- * @param killedIn by container: the prefixes of the names of the pods in which it had too little memory
+ * @param containers by container name
+ * @param hours the cores used by all pods in each hour of the week; NaN if there is no data
+ * @param versions the time at which the pods of each version first appeared, oldest first
+ * @param killedIn for each container, the name prefixes of the pods in which it was OOM-killed
  */
 public record AppUsage(
         Map<String, ContainerUsage> containers,
         List<Double> hours,
         List<Instant> versions,
         Map<String, Set<String>> killedIn) {
-    /** Nothing is known. */
+    /** The usage of an app without metrics. */
     static final AppUsage NONE =
             new AppUsage(Map.of(), Collections.nCopies(Week.HOURS, Double.NaN), List.of(), Map.of());
 
@@ -31,17 +31,17 @@ public record AppUsage(
         killedIn = Map.copyOf(killedIn);
     }
 
-    /** Hours of which something is known. */
+    /** Returns the number of hours with data. */
     public int known() {
         return (int) hours.stream().filter(cores -> !cores.isNaN()).count();
     }
 
-    /** Whether anything is known of the week's last day. */
+    /** Whether there is data for the last day of the week. */
     boolean isRecent() {
         return hours.subList(hours.size() - 24, hours.size()).stream().anyMatch(cores -> !cores.isNaN());
     }
 
-    /** Seconds of CPU time that all its pods used. */
+    /** Returns the total CPU time of all pods, in seconds. */
     double cpuSeconds() {
         return hours.stream()
                 .filter(cores -> !cores.isNaN())

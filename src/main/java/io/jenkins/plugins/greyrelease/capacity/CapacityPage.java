@@ -46,8 +46,8 @@ import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * The report as one HTML file. Jenkins shows files of builds without their styles: colours of drawings are attributes,
- * which stay.
+ * Renders the report as a single HTML file. Chart colours are set as attributes, because Jenkins blocks the styles of
+ * archived files.
  */
 public final class CapacityPage {
     private static final String USED = "#0b62c4";
@@ -60,7 +60,7 @@ public final class CapacityPage {
         this.report = report;
     }
 
-    /** The page. Equal reports give equal pages. */
+    /** Renders the page. The output is deterministic. */
     public static String html(CapacityReport report) {
         return "<!DOCTYPE html>\n" + new CapacityPage(report).page().render() + "\n";
     }

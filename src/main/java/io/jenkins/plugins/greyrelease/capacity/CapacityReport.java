@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What the apps of many clusters should request.
+ * The recommended resource requests for the apps of several clusters.
  *
- * @param zone whose clock hours are of
- * @param apps those that need more first, then those that free most
- * @param clusters that answered
- * @param missing clusters of which something could not be read, and why
+ * @param zone the time zone for hours of day
+ * @param apps undersized apps first, then the others by decreasing savings
+ * @param clusters the clusters that responded
+ * @param missing the error for each cluster that could not be read completely
  */
 public record CapacityReport(
         Week week, ZoneId zone, List<AppAdvice> apps, List<ClusterAdvice> clusters, SortedMap<String, String> missing) {
@@ -30,10 +30,10 @@ public record CapacityReport(
     }
 
     /**
-     * What was read of one cluster.
+     * The data read from one cluster.
      *
-     * @param whole whether it has the workloads of all namespaces
-     * @param usage null: it could not be read
+     * @param whole whether the workloads cover all namespaces
+     * @param usage null if the metrics could not be read
      */
     record Read(String cluster, ClusterWorkloads workloads, boolean whole, ClusterUsage usage) {}
 
@@ -77,27 +77,27 @@ public record CapacityReport(
                 NodeSharing.of(read.cluster(), days));
     }
 
-    /** Cores, with memory as nodes have it usually. */
+    /** Returns a sort key in cores, converting memory at the typical memory-per-core ratio. */
     private static double weight(Amounts amounts) {
         return amounts.cpu() + amounts.memory() / NodeUsage.UNKNOWN.memoryOfACore();
     }
 
-    /** What all smaller requests free. */
+    /** Returns the total resources freed by smaller requests. */
     public Amounts saved() {
         return apps.stream().map(AppAdvice::saved).reduce(Amounts.NONE, Amounts::plus);
     }
 
-    /** What all larger requests take. */
+    /** Returns the total additional resources needed by larger requests. */
     public Amounts needed() {
         return apps.stream().map(AppAdvice::needed).reduce(Amounts.NONE, Amounts::plus);
     }
 
-    /** Apps that need more. */
+    /** Returns the apps that should request more. */
     public Stream<AppAdvice> tooSmall() {
         return apps.stream().filter(AppAdvice::isTooSmall);
     }
 
-    /** Apps that need less, and nothing more. */
+    /** Returns the apps that should request less and have no undersized request. */
     public Stream<AppAdvice> tooLarge() {
         return apps.stream().filter(app -> app.changes() && !app.isTooSmall());
     }

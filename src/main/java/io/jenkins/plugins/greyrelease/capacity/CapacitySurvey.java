@@ -29,15 +29,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Reads what workloads request and what they used, in many clusters. Servers of metrics are asked side by side, and
- * each of them one question after the other.
+ * Reads the resource requests and usage of workloads in several clusters. Different metrics servers are queried in
+ * parallel, but each server receives one query at a time.
  *
- * @param fleet all clusters, also those that nobody asks about: they may have their metrics in the same place
- * @param servers where the metrics of a cluster are
- * @param label by which a server tells clusters apart
- * @param namespace the only one to look at; empty: all that the fleet opens
+ * @param fleet all clusters, including those not surveyed, because they may share a metrics server
+ * @param servers returns the metrics server of a cluster
+ * @param label the metric label that identifies the cluster
+ * @param namespace the only namespace to read; if empty, all that the fleet allows
  * @param readsReplicaSets whether to read the limits of earlier versions, which needs the permissions of a release
- * @param status hears what is done next; what it throws ends the reading
+ * @param status receives progress messages; an exception from it aborts the survey
  */
 public record CapacitySurvey(
         Fleet fleet,
@@ -47,7 +47,7 @@ public record CapacitySurvey(
         boolean readsReplicaSets,
         Consumer<String> status) {
 
-    /** Reads these clusters; never fails. What could not be read is in the report. */
+    /** Surveys these clusters. Never fails: read errors are listed in the report. */
     public CompletableFuture<CapacityReport> of(List<FleetMember> members, Week week, ZoneId zone) {
         status.accept("reads the workloads of " + CountText.of(members.size(), "cluster"));
         return Asked.all(new Fleet(members), this::workloads).thenCompose(workloads -> {
@@ -99,7 +99,7 @@ public record CapacitySurvey(
                 .orElseGet(() -> Asked.list(member, kind, Selector.EVERYTHING));
     }
 
-    /** Those of clusters that have their metrics in the same place, one after the other. */
+    /** Sequentially reads the usage of clusters that share a metrics server. */
     private CompletableFuture<Void> usages(
             List<FleetMember> members,
             Week week,
@@ -120,7 +120,7 @@ public record CapacitySurvey(
                                 missing.put(member.name(), Causes.words(failure));
                             }
                         }
-                        // it was asked again for minutes: the other clusters would wait as long
+                        // The call was already retried for minutes, and each remaining cluster would wait as long.
                         if (failure != null && Causes.of(failure) instanceof HttpFailure http && http.passing()) {
                             silent.set(http);
                         }

@@ -11,9 +11,9 @@ import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The report as CSV, and in short for a log. */
+/** Formats the report as CSV and as a summary for the log. */
 public final class CapacityTable {
-    /** The files have the others. */
+    /** The remaining apps appear only in the report files. */
     private static final int MOST_SHOWN = 20;
 
     private static final List<String> CSV = List.of(
@@ -38,7 +38,7 @@ public final class CapacityTable {
 
     private CapacityTable() {}
 
-    /** A row for each container; one for an app without advice. */
+    /** Returns one row per container, and a single row for an app without advice. */
     public static String csv(CapacityReport report) {
         return Stream.concat(Stream.of(CSV), report.apps().stream().flatMap(app -> rows(app).stream()))
                 .map(row -> row.stream().map(CapacityTable::field).collect(Collectors.joining(",")) + "\r\n")
@@ -65,7 +65,7 @@ public final class CapacityTable {
                             AmountText.memory(each.memory().used()),
                             AmountText.memory(each.memory().advised()),
                             each.memory().size().words()));
-                    // of the whole app, so that a sum over the column is right
+                    // Show the app's total in its first row only, so that the column can be summed.
                     Amounts saved = first ? app.saved().minus(app.needed()) : Amounts.NONE;
                     row.add(AmountText.cores(saved.cpu()));
                     row.add(AmountText.gibibytes(saved.memory()));
@@ -90,7 +90,7 @@ public final class CapacityTable {
         return text.matches("[^\",\r\n]*") ? text : "\"" + text.replace("\"", "\"\"") + "\"";
     }
 
-    /** The most important lines. */
+    /** Returns the summary for the log. */
     public static List<String> summary(CapacityReport report) {
         List<String> lines = new ArrayList<>();
         lines.add("week until "
@@ -127,7 +127,7 @@ public final class CapacityTable {
         }
     }
 
-    /** A line for each container that should request something else. */
+    /** Returns one line for each container whose requests should change. */
     public static List<String> changes(List<AppAdvice> apps) {
         List<List<String>> rows = new ArrayList<>();
         for (AppAdvice app : apps) {

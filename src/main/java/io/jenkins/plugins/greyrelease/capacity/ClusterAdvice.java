@@ -3,12 +3,12 @@ package io.jenkins.plugins.greyrelease.capacity;
 import java.util.List;
 
 /**
- * A cluster as a whole.
+ * The capacity summary of one cluster.
  *
- * @param requests of all pods that its workloads want
- * @param limits likewise; pods without a limit count with what they request
- * @param whole whether these are the workloads of all namespaces
- * @param sharing apps that may share nodes
+ * @param requests the total requests of all desired pods
+ * @param limits the total limits; a pod without a limit counts with its request
+ * @param whole whether the totals cover all namespaces
+ * @param sharing pairs of apps that could share nodes
  */
 public record ClusterAdvice(
         String cluster, NodeUsage nodes, Amounts requests, Amounts limits, boolean whole, List<NodeSharing> sharing) {
@@ -16,17 +16,17 @@ public record ClusterAdvice(
         sharing = List.copyOf(sharing);
     }
 
-    /** How much more its pods may use than its nodes have: limits in parts of it; 0: it is not known. */
+    /** Returns the ratio of limits to node capacity, or 0 if unknown. */
     public Amounts overcommit() {
         return partsOfNodes(limits);
     }
 
-    /** What its pods request, in parts of what its nodes have; 0: it is not known. */
+    /** Returns the ratio of requests to node capacity, or 0 if unknown. */
     public Amounts requested() {
         return partsOfNodes(requests);
     }
 
-    /** What all pods used in the busiest hour, likewise. */
+    /** Returns the ratio of usage in the busiest hour to node capacity, or 0 if unknown. */
     public Amounts used() {
         return partsOfNodes(new Amounts(nodes.coresUsed(), nodes.memoryUsed()));
     }

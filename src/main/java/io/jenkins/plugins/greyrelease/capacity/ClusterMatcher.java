@@ -6,20 +6,21 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Chooses the metrics of one cluster where a server may have those of several. */
+/** Selects one cluster's metrics on a server that may hold the metrics of several clusters. */
 final class ClusterMatcher {
     private ClusterMatcher() {}
 
     /**
-     * What to add to each selector of a query, with a comma behind it; empty: nothing, all metrics are of this cluster.
+     * Returns the label matcher to add to each selector, with a trailing comma, or an empty string if all metrics
+     * belong to this cluster.
      *
-     * @param cluster its name in the fleet
-     * @param label by which metrics of several clusters are told apart
-     * @param values of that label; an empty one: metrics without it
-     * @param sharing how many clusters of the fleet have their metrics there
-     * @param known the clusters that the caller may use. Other values are not quoted, because the label may be any
-     *     label of any namespace, such as {@code pod}
-     * @throws IllegalStateException if nobody can tell which metrics are those of the cluster, in words for people
+     * @param cluster the cluster's name in the fleet
+     * @param label the metric label that identifies the cluster
+     * @param values the values of that label; an empty string represents metrics without the label
+     * @param sharing the number of fleet clusters that use this server
+     * @param known the clusters that the caller may use. Other values are not included in errors, because the label may
+     *     be any label of any namespace, such as {@code pod}
+     * @throws IllegalStateException with a user-facing message if the cluster's metrics cannot be identified
      */
     static String of(String cluster, String label, Set<String> values, int sharing, Collection<String> known) {
         if (values.isEmpty()) {

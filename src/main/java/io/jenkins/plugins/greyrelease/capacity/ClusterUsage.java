@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What the apps of a cluster used in a week.
+ * The resource usage of a cluster's apps during a week.
  *
- * @param apps those of which something is known
+ * @param apps the apps that have metrics
  */
 public record ClusterUsage(SortedMap<AppKey, AppUsage> apps, NodeUsage nodes) {
     public ClusterUsage {
@@ -28,10 +28,10 @@ public record ClusterUsage(SortedMap<AppKey, AppUsage> apps, NodeUsage nodes) {
     }
 
     /**
-     * Adds up what a server said.
+     * Aggregates the query results.
      *
-     * @param apps the Deployments that there are; what others used is left out
-     * @param days each day of the week
+     * @param apps the existing Deployments; the usage of other workloads is ignored
+     * @param days the results for each day of the week
      */
     static ClusterUsage of(Week week, List<AppKey> apps, List<DayAnswers> days) {
         Sum sum = new Sum(week, apps);
@@ -58,14 +58,14 @@ public record ClusterUsage(SortedMap<AppKey, AppUsage> apps, NodeUsage nodes) {
                 .orElse(0);
     }
 
-    /** While it is added up. */
+    /** A mutable accumulator. */
     private static final class Sum {
         private final Week week;
         private final Map<String, PodNames> deployments;
         private final Map<AppKey, Map<String, ContainerUsage>> containers = new HashMap<>();
         private final Map<AppKey, double[]> hours = new HashMap<>();
         private final Map<AppKey, Map<String, Set<String>>> killedIn = new HashMap<>();
-        /** When the pods of a version were seen first. */
+        /** The time at which the pods of each version first appeared. */
         private final Map<AppKey, Map<String, Instant>> versions = new HashMap<>();
 
         Sum(Week week, List<AppKey> apps) {

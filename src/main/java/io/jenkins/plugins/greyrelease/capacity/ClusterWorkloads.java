@@ -14,11 +14,11 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * What the workloads of a cluster ask for.
+ * The resource requests and limits of a cluster's workloads.
  *
- * @param apps its Deployments
- * @param requests of all pods that Deployments, StatefulSets and DaemonSets want, together
- * @param limits likewise; pods without a limit count with what they request
+ * @param apps the Deployments
+ * @param requests the total over the desired pods of all Deployments, StatefulSets and DaemonSets
+ * @param limits the corresponding total of limits; a pod without a limit counts with its request
  */
 record ClusterWorkloads(List<DeployedApp> apps, Amounts requests, Amounts limits) {
     ClusterWorkloads {
@@ -41,7 +41,7 @@ record ClusterWorkloads(List<DeployedApp> apps, Amounts requests, Amounts limits
                 .map(status -> status.getDesiredNumberScheduled())
                 .orElse(0));
         List<DeployedApp> apps = deployments.stream()
-                // the pods of a release under way are the app's own
+                // Canary pods are counted as part of their app.
                 .filter(each -> !Workloads.isCanary(each))
                 .map(each -> DeployedApp.of(each, autoscalers, sets))
                 .toList();

@@ -5,21 +5,20 @@ import java.util.Collection;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What one container of an app should request, the same in all clusters.
+ * The recommended requests for one container of an app, the same in all clusters.
  *
- * <p>CPU: what the busiest pod did not exceed in 95 % of its busiest day. Memory: the most that a pod had, and 15 %
- * more; of a container that was killed for too little memory nobody knows how much it would have had, so that it gets a
- * quarter more than its limit.
+ * <p>CPU is the 95th percentile of the busiest pod on its busiest day. Memory is the peak of any pod plus 15 %. The
+ * real peak of an OOM-killed container is unknown, so it gets its limit plus 25 %.
  *
- * @param limits that it needs beside; 0: they stay
- * @param sidecar whether it stands among the init containers
- * @param uneven whether clusters have different limits, so that no new one is right for all of them
+ * @param limits the new limits that the requests require; 0 leaves a limit unchanged
+ * @param sidecar whether the container is declared among the init containers
+ * @param uneven whether the limits differ between clusters, so that no single new limit suits them all
  */
 public record ContainerAdvice(
         String name, ResourceAdvice cpu, ResourceAdvice memory, Amounts limits, boolean sidecar, boolean uneven) {
     private static final double MORE_MEMORY = 1.15;
     private static final double MORE_THAN_LIMIT = 1.25;
-    /** A rate of 0.8 cores may come as 0.80000000001. */
+    /** Absorbs floating-point error: a rate of 0.8 cores may be returned as 0.80000000001. */
     private static final double NEARLY = 1 - 1e-6;
 
     private static final double LEAST_CPU = 0.01;
@@ -27,13 +26,13 @@ public record ContainerAdvice(
     private static final double LEAST_MEMORY = 32 * MEBIBYTE;
 
     /**
-     * @param had what it may have in each cluster
-     * @param killedAt the highest memory limit under which it was killed; infinite if that is not known
-     * @param guaranteed whether the pods have the QoS class Guaranteed in a cluster
+     * @param had the container's current resources in each cluster
+     * @param killedAt the highest memory limit at which it was OOM-killed; infinite if unknown
+     * @param guaranteed whether the pods have the QoS class Guaranteed in any cluster
      */
     static ContainerAdvice of(
             String name, Collection<Resources> had, ContainerUsage usage, double killedAt, boolean guaranteed) {
-        // A limit that was raised after the kill must not be raised again by each run in the same week.
+        // A limit that was raised after the OOM kill must not be raised again by each run in the same week.
         double limit = Math.min(killedAt, most(had, each -> each.limits().memory()));
         double memory = usage.memory();
         boolean killed = usage.killed() > 0 && limit > 0;
@@ -66,7 +65,7 @@ public record ContainerAdvice(
         return had.stream().allMatch(each -> each.requests().cpu() % 1 == 0) && least(had, Amounts::cpu) < usage.cpu();
     }
 
-    /** Whether a request would be below this limit, which equals the request now. */
+    /** Whether an advised request would fall below this limit, which currently equals the request. */
     boolean fallsBelow(Amounts limit) {
         return cpu.changes() && cpu.advised() < limit.cpu() * NEARLY
                 || memory.changes() && memory.advised() < limit.memory() * NEARLY;
@@ -83,7 +82,7 @@ public record ContainerAdvice(
         return had.stream().mapToDouble(which).max().orElse(0);
     }
 
-    /** Kubernetes refuses a request above the limit. */
+    /** Raises the limit if necessary, because Kubernetes rejects a request above the limit. */
     private static double raised(Collection<Resources> had, ToDoubleFunction<Amounts> which, ResourceAdvice advice) {
         boolean tooLow = had.stream()
                 .mapToDouble(each -> which.applyAsDouble(each.limits()))
@@ -91,15 +90,14 @@ public record ContainerAdvice(
         return advice.changes() && tooLow ? advice.advised() : 0;
     }
 
-    /** Whether anything should be changed. */
     public boolean changes() {
         return cpu.changes() || memory.changes();
     }
 
     /**
-     * The next number of two digits, in multiples of the unit: 1,234 Mi are 1,300 Mi.
+     * Rounds up to two significant digits, in multiples of the unit: 1,234 Mi becomes 1,300 Mi.
      *
-     * @param least that it may be
+     * @param least the minimum result
      */
     static double roundedUp(double value, double least, double unit) {
         double units = Math.ceil(Math.max(value, least) / unit * NEARLY);

@@ -1,18 +1,18 @@
 package io.jenkins.plugins.greyrelease.capacity;
 
 /**
- * What a container of an app used, in all its pods.
+ * The usage of one container across all pods of an app.
  *
- * @param cpu cores that the busiest pod did not exceed in 95 % of its busiest day
- * @param memory the most bytes that a pod had
- * @param disk bytes that all pods together read from disks and wrote to them
- * @param restarts how often a container was started again
- * @param killed how many of these had too little memory
+ * @param cpu the 95th percentile of the busiest pod on its busiest day, in cores
+ * @param memory the peak of any pod, in bytes
+ * @param disk the total bytes read and written by all pods
+ * @param restarts the number of restarts
+ * @param killed the number of restarts caused by OOM kills
  */
 public record ContainerUsage(double cpu, double memory, double disk, int restarts, int killed) {
     static final ContainerUsage NONE = new ContainerUsage(0, 0, 0, 0, 0);
 
-    /** What both used: of two days, versions or clusters. */
+    /** Merges the usage of two days, versions or clusters. */
     ContainerUsage and(ContainerUsage other) {
         return new ContainerUsage(
                 Math.max(cpu, other.cpu),

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a server answered about one day of a cluster, as {@link UsageQueries} asked.
+ * The results of the {@link UsageQueries} for one day in one cluster.
  *
- * @param containers one series for each container of a version
- * @param hours cores of each version
- * @param nodes what they have, and what all pods used
+ * @param containers one series for each container and version
+ * @param hours the hourly CPU usage of each version
+ * @param nodes the node capacity and the total usage of all pods
  */
 record DayAnswers(Map<UsageFigure, List<Series>> containers, List<SeriesOverTime> hours, List<SeriesOverTime> nodes) {}

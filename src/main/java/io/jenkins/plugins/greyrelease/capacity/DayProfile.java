@@ -8,13 +8,13 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * What an app uses in each hour of a day, as an average of the days of a week.
+ * An app's CPU usage by hour of day, averaged over a week.
  *
- * @param cores of the hours from 0 to 23, by somebody's clock
+ * @param cores the usage in hours 0 to 23, in the report's time zone
  */
 public record DayProfile(List<Double> cores) {
     private static final int HOURS = 24;
-    /** Of an app without a rhythm no hour is busy: its busiest one has less than twice the CPU of its calmest. */
+    /** An app has busy hours only if its peak hour uses more than twice the CPU of its quietest hour. */
     private static final double RHYTHM = 2;
 
     static final DayProfile NONE = new DayProfile(List.of());
@@ -23,7 +23,7 @@ public record DayProfile(List<Double> cores) {
         cores = List.copyOf(cores);
     }
 
-    /** @param hours cores in each hour of the week; NaN: nothing is known */
+    /** @param hours the cores used in each hour of the week; NaN if there is no data */
     static DayProfile of(Week week, List<Double> hours, ZoneId zone) {
         double[] sums = new double[HOURS];
         int[] counts = new int[HOURS];
@@ -41,7 +41,6 @@ public record DayProfile(List<Double> cores) {
                         .toList());
     }
 
-    /** The most of an hour. */
     double peak() {
         return cores.stream().mapToDouble(each -> each).max().orElse(0);
     }
@@ -50,7 +49,7 @@ public record DayProfile(List<Double> cores) {
         return cores.stream().mapToDouble(each -> each).min().orElse(0);
     }
 
-    /** Whether its CPU is nearer to its most than to its least in this hour. */
+    /** Whether the usage in this hour is closer to the peak than to the minimum. */
     boolean busy(int hour) {
         return !cores.isEmpty() && peak() > low() * RHYTHM && cores.get(hour) > (peak() + low()) / 2;
     }
@@ -59,12 +58,12 @@ public record DayProfile(List<Double> cores) {
         return IntStream.range(0, HOURS).anyMatch(this::busy);
     }
 
-    /** Whether both are busy in one of the hours. */
+    /** Whether the busy hours of the two profiles overlap. */
     boolean meets(DayProfile other) {
         return IntStream.range(0, HOURS).anyMatch(hour -> busy(hour) && other.busy(hour));
     }
 
-    /** Cores that nodes need less if both share them: the sum of both peaks without the peak of the sum. */
+    /** Returns the cores saved if both apps share nodes: the sum of the peaks minus the peak of the sum. */
     double shared(DayProfile other) {
         double together = IntStream.range(0, HOURS)
                 .mapToDouble(hour -> cores.get(hour) + other.cores.get(hour))
@@ -73,7 +72,9 @@ public record DayProfile(List<Double> cores) {
         return peak() + other.peak() - together;
     }
 
-    /** {@code 08–18}; {@code 22–06, 12–13}; {@code all day} without a rhythm. */
+    /**
+     * Returns ranges such as {@code 08–18} or {@code 22–06, 12–13}, or {@code all day} if there is no daily pattern.
+     */
     public String busyHours() {
         if (!hasRhythm()) {
             return "all day";

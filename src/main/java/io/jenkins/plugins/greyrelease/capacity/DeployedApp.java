@@ -23,13 +23,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An app of one cluster, as its Deployment has it.
+ * An app in one cluster, as specified by its Deployment.
  *
- * @param pods that it wants
- * @param containers by name, in the order of the template, sidecars first; other init containers are over soon
- * @param scaledBy resources whose use in percent of the request an autoscaler goes by, such as {@code cpu}
- * @param guaranteed whether its pods have the QoS class Guaranteed because of the resources of their containers
- * @param versions what it runs and ran
+ * @param pods the desired number of pods
+ * @param containers by name, in template order with sidecars first; other init containers are omitted because they are
+ *     short-lived
+ * @param scaledBy the resources, such as {@code cpu}, for which an autoscaler has a utilization target
+ * @param guaranteed whether the containers' resources give the pods the QoS class Guaranteed
+ * @param versions the current and earlier versions
  */
 record DeployedApp(
         AppKey key,
@@ -44,9 +45,9 @@ record DeployedApp(
     }
 
     /**
-     * What a container may have.
+     * A container's requests and limits.
      *
-     * @param sidecar whether it stands among the init containers
+     * @param sidecar whether the container is declared among the init containers
      */
     record Resources(Amounts requests, Amounts limits, boolean sidecar) {
         boolean isGuaranteed() {
@@ -59,13 +60,13 @@ record DeployedApp(
      *
      * @param sizing {@link TemplatePatch#sizing} of the current template
      * @param release the id of the release in progress; empty if there is none
-     * @param memoryLimits by the prefix of the names of a version's pods, then by container; empty if not read
+     * @param memoryLimits keyed by a version's pod name prefix, then by container; empty if not read
      */
     record Versions(String sizing, String release, Map<String, Map<String, Double>> memoryLimits) {}
 
     /**
-     * @param autoscalers of its namespace, or of all
-     * @param sets likewise
+     * @param autoscalers the HPAs of the app's namespace or of all namespaces
+     * @param sets the ReplicaSets of the same scope
      */
     static DeployedApp of(Deployment deployment, List<HorizontalPodAutoscaler> autoscalers, List<ReplicaSet> sets) {
         AppKey key = new AppKey(
@@ -83,7 +84,7 @@ record DeployedApp(
         }
         return new DeployedApp(
                 key,
-                // During a release the canary has some of the pods, or all.
+                // During a release, some or all of the pods belong to the canary.
                 Workloads.desired(deployment, Optional.empty()),
                 containers(spec),
                 autoscalers.stream()
@@ -112,7 +113,7 @@ record DeployedApp(
         return containers;
     }
 
-    /** A container that has only limits requests as much. */
+    /** A missing request defaults to the limit. */
     private static Resources resources(Container container) {
         PodSpec alone = new PodSpecBuilder().withContainers(container).build();
         return new Resources(

@@ -9,23 +9,28 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Two apps of a cluster that are never busy in the same hour of a day, so that they may share nodes.
+ * Two apps in a cluster whose busy hours do not overlap, so that they could share nodes.
  *
- * @param cores that the nodes need less than if each app had its own
+ * @param cores the cores saved compared with separate nodes for each app
  */
 public record NodeSharing(
         String cluster, AppKey one, DayProfile oneUses, AppKey other, DayProfile otherUses, double cores) {
     private static final double LEAST_CORES = 0.5;
-    /** The rest of thousands of apps would add no more than minutes to the calculation. */
+    /**
+     * Only the largest apps are compared. Thousands of smaller apps would add minutes of computation for little gain.
+     */
     private static final int MOST_APPS = 1000;
 
-    /** {@code shop/cart (busy 08–18) and shop/report (busy 00–05) may share nodes: 3.5 cores fewer}. */
+    /**
+     * Returns text such as {@code shop/cart (busy 08–18) and shop/report (busy 00–05) may share nodes: 3.5 cores
+     * fewer}.
+     */
     public String words() {
         return one.words() + " (busy " + oneUses.busyHours() + ") and " + other.words() + " (busy "
                 + otherUses.busyHours() + ") may share nodes: " + AmountText.cores(cores) + " cores fewer";
     }
 
-    /** Those that save most, each app once. */
+    /** Returns the pairs with the largest savings, using each app at most once. */
     static List<NodeSharing> of(String cluster, Map<AppKey, DayProfile> apps) {
         List<Map.Entry<AppKey, DayProfile>> all = apps.entrySet().stream()
                 .filter(app -> app.getValue().hasRhythm())
@@ -37,7 +42,7 @@ public record NodeSharing(
             DayProfile one = all.get(i).getValue();
             for (int j = i + 1; j < all.size(); j++) {
                 DayProfile other = all.get(j).getValue();
-                // what is saved is at most what the smaller one uses
+                // The saving cannot exceed the smaller app's peak.
                 if (other.peak() < LEAST_CORES) {
                     break;
                 }

@@ -1,17 +1,13 @@
 package io.jenkins.plugins.greyrelease.capacity;
 
 /**
- * What the nodes of a cluster have, and what all pods used of it in the busiest hour of the week. 0: it is not known.
- *
- * @param cores of all nodes
- * @param memory bytes of all nodes
- * @param coresUsed likewise
- * @param memoryUsed likewise
+ * The total node capacity of a cluster, and the usage of all pods in the busiest hour of the week. Memory is in bytes.
+ * A value of 0 means unknown.
  */
 public record NodeUsage(double cores, double memory, double coresUsed, double memoryUsed) {
     static final NodeUsage UNKNOWN = new NodeUsage(0, 0, 0, 0);
 
-    /** Bytes of memory for each core, as most machines have it where nothing is known. */
+    /** The typical memory per core in bytes, used if the node capacity is unknown. */
     private static final double USUAL = 4.0 * (1L << 30);
 
     double memoryOfACore() {

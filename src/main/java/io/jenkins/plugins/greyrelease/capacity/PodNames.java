@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds the Deployment of a pod by what its name has before the last five letters: {@code cart-79445f78d9-}. A release
- * puts its id before the hash, as in {@code cart-x7f2a-86b9c8f58f-}.
+ * Finds a pod's Deployment from the pod name without its five-character suffix, such as {@code cart-79445f78d9-}. A
+ * release inserts its id before the hash, as in {@code cart-x7f2a-86b9c8f58f-}.
  */
 final class PodNames {
-    /** Kubernetes cuts the rest of a longer name off before it adds the last letters. */
+    /** Kubernetes truncates a longer prefix before it appends the random suffix. */
     private static final int LONGEST = 58;
 
     private static final Pattern HASH = Pattern.compile("-[bcdfghjklmnpqrstvwxz2456789]{1,10}-?$");
@@ -20,12 +20,12 @@ final class PodNames {
 
     private final Set<String> deployments;
 
-    /** @param deployments names of those of a namespace */
+    /** @param deployments the Deployment names in one namespace */
     PodNames(List<String> deployments) {
         this.deployments = deployments.stream().collect(Collectors.toUnmodifiableSet());
     }
 
-    /** @param beginning of the names of a version's pods */
+    /** @param beginning the name prefix shared by the pods of one version */
     Optional<String> deployment(String beginning) {
         String maker = HASH.matcher(beginning).replaceFirst("");
         if (deployments.contains(maker)) {
@@ -38,7 +38,7 @@ final class PodNames {
         return beginning.length() < LONGEST ? Optional.empty() : cut(beginning);
     }
 
-    /** Of a long name there may be no hash, or a part of it. */
+    /** Handles a truncated name, in which the hash may be partial or missing. */
     private Optional<String> cut(String beginning) {
         return deployments.stream()
                 .filter(name -> beginning.startsWith(name + "-") || name.startsWith(beginning))

@@ -5,11 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Brings what an app should request into its pod template: a patch as {@code kubectl patch deployment} takes it. */
+/**
+ * Builds a patch, in the format of {@code kubectl patch deployment}, that applies the recommended requests to a pod
+ * template.
+ */
 public final class RequestPatch {
     private RequestPatch() {}
 
-    /** As maps, lists and texts. Containers whose requests fit stay as they are. */
+    /** Returns the patch as maps, lists and strings. Containers whose requests already fit are omitted. */
     public static Map<String, Object> of(AppAdvice app) {
         Map<String, Object> pod = new LinkedHashMap<>();
         containers(app, true, pod, "initContainers");
@@ -36,7 +39,7 @@ public final class RequestPatch {
         }
     }
 
-    /** @param cpu 0: it stays; likewise the other one */
+    /** A value of 0 leaves that resource unchanged. */
     private static void put(Map<String, Object> resources, String name, double cpu, double memory) {
         Map<String, Object> amounts = new LinkedHashMap<>();
         if (cpu > 0) {

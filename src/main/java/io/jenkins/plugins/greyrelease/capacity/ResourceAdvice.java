@@ -1,18 +1,20 @@
 package io.jenkins.plugins.greyrelease.capacity;
 
 /**
- * Whether a request of CPU or memory fits what was used.
+ * Compares a CPU or memory request with the actual usage.
  *
- * @param requested at most, where clusters differ; 0: nothing
- * @param used what it had
- * @param advised at least what it needs, rounded up
- * @param size what to think of the request
+ * @param requested the highest request in any cluster; 0 if unset
+ * @param used the measured usage
+ * @param advised the recommended request, rounded up
+ * @param size the classification of the current request
  */
 public record ResourceAdvice(double requested, double used, double advised, Size size) {
-    /** A request up to this much above what is advised is good enough: a release for less is not worth it. */
+    /**
+     * A request up to this factor above the advice is accepted, because a smaller saving does not justify a release.
+     */
     private static final double ENOUGH = 1.25;
 
-    /** What to think of a request. */
+    /** The classification of a request. */
     public enum Size {
         NONE("no request"),
         TOO_SMALL("too small"),
@@ -25,20 +27,20 @@ public record ResourceAdvice(double requested, double used, double advised, Size
             this.words = words;
         }
 
-        /** For people. */
         public String words() {
             return words;
         }
     }
 
     /**
-     * Compares.
+     * Classifies a request.
      *
-     * <p>Example: memory of 600 Mi was used, 690 Mi are advised. 512 Mi are too small, 800 Mi fit, 2 Gi are too large.
+     * <p>Example: 600 Mi of memory was used and 690 Mi is advised. Then 512 Mi is too small, 800 Mi fits, and 2 Gi is
+     * too large.
      *
-     * @param least the smallest request of all clusters
-     * @param most the largest
-     * @param needed {@code used}, or more where that was too little
+     * @param least the smallest request in any cluster
+     * @param most the largest request in any cluster
+     * @param needed equal to {@code used}, or higher if the container ran out of the resource
      */
     static ResourceAdvice of(double least, double most, double used, double needed, double advised) {
         Size size;
@@ -52,7 +54,7 @@ public record ResourceAdvice(double requested, double used, double advised, Size
         return new ResourceAdvice(most, used, advised, size);
     }
 
-    /** Whether another request is advised. */
+    /** Whether a different request is advised. */
     public boolean changes() {
         return size != Size.FITS;
     }

@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.capacity;
 
-/** What is asked about the containers of all apps; {@link UsageQueries} has the questions. */
+/** The metrics that are read for the containers of all apps. {@link UsageQueries} defines their queries. */
 enum UsageFigure {
     CPU("the CPU"),
     MEMORY("the memory"),
@@ -14,12 +14,11 @@ enum UsageFigure {
         this.words = words;
     }
 
-    /** For messages. */
     String words() {
         return words;
     }
 
-    /** What an answer says of a container. */
+    /** Converts a query result to a container's usage. */
     ContainerUsage usage(double value) {
         int count = (int) Math.round(value);
         return switch (this) {

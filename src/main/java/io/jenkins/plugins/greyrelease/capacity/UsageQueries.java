@@ -3,18 +3,21 @@ package io.jenkins.plugins.greyrelease.capacity;
 import java.util.List;
 
 /**
- * What the pods of one cluster used in a day, in PromQL, with the names of cAdvisor and kube-state-metrics. Each query
- * is for all apps together, and the server adds the pods of a version up: an answer has a series for each container of
- * a version.
+ * The PromQL queries for one day of pod usage in one cluster, using cAdvisor and kube-state-metrics names. Each query
+ * covers all apps and aggregates the pods of a version on the server, so the result has one series per container and
+ * version.
  *
- * @param cluster a matcher that chooses the cluster, with a comma behind it; empty: the server has only this one
- * @param namespaces empty: all
+ * @param cluster a label matcher for the cluster, with a trailing comma; empty if the server has only this cluster
+ * @param namespaces empty for all namespaces
  */
 record UsageQueries(String cluster, List<String> namespaces) {
-    /** Label of the name that pods of one version share: {@code cart-79445f78d9-} for {@code cart-79445f78d9-abcde}. */
+    /**
+     * The label for the name prefix that the pods of one version share: {@code cart-79445f78d9-} for
+     * {@code cart-79445f78d9-abcde}.
+     */
     static final String VERSION = "version";
 
-    /** Label of {@link #nodes} that says what a figure is. */
+    /** The label that identifies each series in the result of {@link #nodes}. */
     static final String WHAT = "what";
 
     static final String CORES = "cores";
@@ -22,20 +25,23 @@ record UsageQueries(String cluster, List<String> namespaces) {
     static final String MEMORY = "memory";
     static final String MEMORY_USED = "memory used";
 
-    /** How often the busiest pod may use more CPU than is advised: in 5 % of the time. */
+    /** The busiest pod may exceed the advised CPU for 5 % of the time. */
     private static final String QUANTILE = "0.95";
 
-    /** Pods of Deployments: their last five characters are drawn from these. Those of CronJobs have a time before. */
+    /**
+     * Matches Deployment pods by their random five-character suffix. Excludes CronJob pods, which have a timestamp
+     * before the suffix.
+     */
     private static final String PODS = "pod=~\".+[bcdfghjklmnpqrstvwxz2456789]{5}\",pod!~\".+-[0-9]{8}-.{5}\"";
 
-    /** Containers, without the sums that cAdvisor has for whole pods, and without the one that holds their network. */
+    /** Excludes cAdvisor's pod-level totals and the pause container. */
     private static final String CONTAINERS = "container!=\"\",container!=\"POD\"";
 
     private String chosen() {
         return chosen("");
     }
 
-    /** @param more matchers, each with a comma behind it */
+    /** @param more additional matchers, each with a trailing comma */
     private String chosen(String more) {
         String where = namespaces.isEmpty() ? "" : "namespace=~\"" + String.join("|", namespaces) + "\",";
         return "{" + more + cluster + where + PODS + "," + CONTAINERS + "}";
@@ -50,7 +56,7 @@ record UsageQueries(String cluster, List<String> namespaces) {
         return byVersion(how, ",container", series);
     }
 
-    /** The question about a figure. */
+    /** Returns the query for a metric. */
     String of(UsageFigure figure) {
         return switch (figure) {
             case CPU -> cpu();
@@ -61,18 +67,18 @@ record UsageQueries(String cluster, List<String> namespaces) {
         };
     }
 
-    /** Cores that the busiest pod did not exceed in 95 % of the day, averaged over five minutes each. */
+    /** The 95th percentile over the day of the busiest pod's five-minute CPU rate, in cores. */
     private String cpu() {
         return "quantile_over_time(" + QUANTILE + ",("
                 + byContainer("max", "rate(container_cpu_usage_seconds_total" + chosen() + "[5m])") + ")[1d:5m])";
     }
 
-    /** Most bytes of memory that a pod had and that could not be taken from it. */
+    /** The peak working set of any pod, in bytes. */
     private String memory() {
         return byContainer("max", "max_over_time(container_memory_working_set_bytes" + chosen() + "[1d])");
     }
 
-    /** Bytes that were read from disks and written to them. */
+    /** The bytes read from and written to disk. */
     private String disk() {
         return byContainer(
                 "sum",
@@ -80,7 +86,7 @@ record UsageQueries(String cluster, List<String> namespaces) {
                         + named("increase(container_fs_writes_bytes_total" + chosen() + "[1d])", "written"));
     }
 
-    /** Restarts of containers that had too little memory at last. */
+    /** The restarts of containers whose last termination was an OOM kill. */
     private String killed() {
         return byContainer(
                         "sum",
@@ -94,12 +100,12 @@ record UsageQueries(String cluster, List<String> namespaces) {
         return "increase(kube_pod_container_status_restarts_total" + chosen() + "[1d])";
     }
 
-    /** Cores that all pods of a version used together, averaged over the hour before. */
+    /** The total cores used by the pods of each version, averaged over the preceding hour. */
     String hours() {
         return byVersion("sum", "", "rate(container_cpu_usage_seconds_total" + chosen() + "[1h])");
     }
 
-    /** What all nodes have, and what all pods used in the hour before; see {@link #WHAT}. */
+    /** The total node capacity, and the usage of all pods in the preceding hour. See {@link #WHAT}. */
     String nodes() {
         String all = "{" + cluster + CONTAINERS + "}";
         String machines = cluster.isEmpty() ? "" : "{" + cluster.replaceFirst(",$", "") + "}";
@@ -115,7 +121,7 @@ record UsageQueries(String cluster, List<String> namespaces) {
         return "label_replace(" + series + ",\"" + WHAT + "\",\"" + what + "\",\"\",\"\")";
     }
 
-    /** How many containers a server knows of, by a label that tells clusters apart. */
+    /** Counts the containers on a server, grouped by the label that identifies the cluster. */
     static String clusters(String label) {
         return "count by (" + label + ") (last_over_time(container_memory_working_set_bytes{" + CONTAINERS + "}[1d]))";
     }

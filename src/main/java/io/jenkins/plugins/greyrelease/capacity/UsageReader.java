@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Asks a Prometheus what the pods of a cluster used: one question after the other, each about a day, so that the server
- * is never busy with more than one of them.
+ * Reads a cluster's pod usage from Prometheus. To limit the load on the server, queries run one at a time and each
+ * covers one day.
  */
 final class UsageReader {
     private static final Duration HOUR = Duration.ofHours(1);
@@ -25,7 +25,7 @@ final class UsageReader {
     private final UsageQueries queries;
     private final Consumer<String> status;
 
-    /** @param status hears what is asked */
+    /** @param status receives a progress message for each query */
     UsageReader(Prometheus server, String cluster, UsageQueries queries, Consumer<String> status) {
         this.server = server;
         this.cluster = cluster;
@@ -33,7 +33,7 @@ final class UsageReader {
         this.status = status;
     }
 
-    /** @return fails with the first question that was not answered */
+    /** @return a future that fails with the first failed query */
     CompletableFuture<ClusterUsage> read(Week week, List<AppKey> apps) {
         CompletableFuture<List<DayAnswers>> all = CompletableFuture.completedFuture(new ArrayList<>());
         for (Instant end : week.days()) {

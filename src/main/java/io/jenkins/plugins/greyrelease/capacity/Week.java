@@ -7,32 +7,31 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The seven days that advice rests on.
+ * The seven days on which the advice is based.
  *
- * @param end a full hour
+ * @param end a time on the hour
  */
 public record Week(Instant end) {
     static final int DAYS = 7;
     static final int HOURS = DAYS * 24;
 
-    /** The last one that is over. */
+    /** Returns the week that ends at the last full hour. */
     public static Week until(Instant now) {
         return new Week(now.truncatedTo(ChronoUnit.HOURS));
     }
 
-    /** When it began. */
     public Instant start() {
         return end.minus(Duration.ofDays(DAYS));
     }
 
-    /** The ends of its days, oldest first. */
+    /** Returns the end of each day, oldest first. */
     List<Instant> days() {
         return IntStream.rangeClosed(1, DAYS)
                 .mapToObj(day -> start().plus(Duration.ofDays(day)))
                 .toList();
     }
 
-    /** Which of its hours ended at this moment, from 0; others than 0 to 167 are not in it. */
+    /** Returns the index of the hour that ends at this instant. Values outside 0 to 167 lie outside the week. */
     int hour(Instant at) {
         return (int) Duration.between(start(), at).toHours() - 1;
     }

@@ -1,5 +1,6 @@
 /**
- * What apps use beside what they request: measured over a week, and what is to be made of it. Pure but for
- * {@link io.jenkins.plugins.greyrelease.capacity.CapacitySurvey}, which reads it.
+ * Compares the resource usage of apps over a week with their requests, and recommends new requests. Only {@link
+ * io.jenkins.plugins.greyrelease.capacity.CapacitySurvey} reads from clusters and metrics servers; the calculations are
+ * pure.
  */
 package io.jenkins.plugins.greyrelease.capacity;

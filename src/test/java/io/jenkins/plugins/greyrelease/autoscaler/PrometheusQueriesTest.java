@@ -38,7 +38,7 @@ class PrometheusQueriesTest {
     private final List<String> queries = new CopyOnWriteArrayList<>();
     private final List<String> authorizations = new CopyOnWriteArrayList<>();
 
-    /** The statuses of the next responses; afterwards 200. */
+    /** The statuses of the next responses. Later responses use 200. */
     private final List<Integer> statuses = new CopyOnWriteArrayList<>();
 
     private volatile String body = VECTOR;

@@ -47,7 +47,7 @@ class ScalingPropertiesTest {
         assertThat(wanted(current, first, second)).isEqualTo(Math.max(wanted(current, first), wanted(current, second)));
     }
 
-    /** With the number it decided on and the same load, it is content. */
+    /** A second decision with the same load changes nothing. */
     @Property(tries = 300)
     void itComesToRest(@ForAll @IntRange(min = 2, max = 60) int current, @ForAll @DoubleRange(max = 9000) double sum) {
         MetricReading load = MetricReading.whole("load", 100, sum);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UsageSampleTest {
-    /** As metrics-server 0.7 answers. */
+    /** A response of metrics-server 0.7. */
     private static final String ANSWER = """
         {"kind":"PodMetrics","apiVersion":"metrics.k8s.io/v1beta1",
          "metadata":{"name":"cart-1","namespace":"shop","labels":{"app":"cart"}},

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** From the answers of a Prometheus to the advice for one app. */
+/** Tests the advice for one app, starting from Prometheus query results. */
 class AppAdviceTest {
     private static final Week WEEK = new Week(Instant.parse("2026-12-21T05:00:00Z"));
     private static final AppKey CART = new AppKey("shop", "cart");
@@ -27,7 +27,7 @@ class AppAdviceTest {
 
     private final List<DayAnswers> days = new ArrayList<>();
 
-    /** A day in which a version used one core in each of its hours. */
+    /** Adds a day on which a version used one core in each of the given hours. */
     private void day(int day, String version, double memory, int from, int to) {
         Map<String, String> labels = Map.of("namespace", "shop", "version", version, "container", "cart");
         Map<UsageFigure, List<Series>> containers = new EnumMap<>(Map.of(

@@ -47,7 +47,7 @@ class ContainerAdviceTest {
         assertThat(advice(had, 0.5, 800, 0).cpu().size()).isEqualTo(Size.TOO_SMALL);
     }
 
-    /** An advice that is followed is not followed by another one, or apps would be released each week. */
+    /** Advice must be stable once applied. Otherwise, apps would be released every week. */
     @Property(tries = 500)
     void whoFollowsItGetsNoOther(
             @ForAll @DoubleRange(min = 0, max = 64) double cpu,

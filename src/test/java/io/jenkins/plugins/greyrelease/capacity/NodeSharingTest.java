@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class NodeSharingTest {
     private static final Week WEEK = new Week(Instant.parse("2026-12-21T05:00:00Z"));
 
-    /** Of the same each day: 4 cores from an hour to another one, else 0.1. */
+    /** Returns a profile that uses 4 cores between two hours of every day, and 0.1 otherwise. */
     private static DayProfile busy(int from, int to) {
         return DayProfile.of(WEEK, hours(from, to), ZoneOffset.UTC);
     }

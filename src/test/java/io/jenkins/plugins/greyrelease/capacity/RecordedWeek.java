@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.ToDoubleBiFunction;
 
-/** A week of made-up pods, as cAdvisor and kube-state-metrics tell of them, to be written for a Prometheus. */
+/** Generates a week of cAdvisor and kube-state-metrics samples for import into Prometheus. */
 public final class RecordedWeek {
     public static final int MINUTES = Week.HOURS * 60;
     public static final double MIB = 1L << 20;
@@ -17,24 +17,23 @@ public final class RecordedWeek {
     private final List<RecordedPod> pods = new ArrayList<>();
     private final List<String> clusters;
 
-    /** @param clusters each with 64 cores and 256 GiB */
+    /** @param clusters each has 64 cores and 256 GiB */
     public RecordedWeek(Instant end, List<String> clusters) {
         this.start = new Week(end).start();
         this.clusters = List.copyOf(clusters);
     }
 
     /**
-     * A container of a pod. Functions get minutes since the start of the week.
+     * A container of a pod. The functions take the minutes since the start of the week.
      *
-     * @param name of the pod
-     * @param from minute in which it started
-     * @param to minute in which it ended
-     * @param cpu cores
-     * @param memory MiB
-     * @param disk bytes that it writes in a second; 0: nothing is told of its disks
-     * @param kills minutes in which it was killed for too little memory, and started again; none: nothing is told of
-     *     restarts
-     * @param every minutes between two samples
+     * @param name the pod name
+     * @param from the minute in which it started
+     * @param to the minute in which it ended
+     * @param cpu in cores
+     * @param memory in MiB
+     * @param disk the bytes written per second; 0 omits the disk metrics
+     * @param kills the minutes in which it was OOM-killed and restarted; empty omits the restart metrics
+     * @param every the minutes between samples
      */
     public record RecordedPod(
             String cluster,
@@ -54,7 +53,7 @@ public final class RecordedWeek {
         return this;
     }
 
-    /** Writes it in the format OpenMetrics, which wants all samples of a metric together. */
+    /** Writes the OpenMetrics format, which requires all samples of a metric to be contiguous. */
     public void write(Writer out) throws IOException {
         for (String metric : List.of("machine_cpu_cores 64", "machine_memory_bytes 274877906944")) {
             String[] words = metric.split(" ");
@@ -90,7 +89,7 @@ public final class RecordedWeek {
         out.write("# EOF\n");
     }
 
-    /** @param grows by how much in a minute */
+    /** @param grows the increase per minute */
     private void counter(Writer out, String metric, String labels, ToDoubleBiFunction<RecordedPod, Integer> grows)
             throws IOException {
         out.write("# TYPE " + metric + " counter\n");
@@ -99,7 +98,7 @@ public final class RecordedWeek {
             double sum = 0;
             for (int minute = pod.from(); minute <= pod.to(); minute++) {
                 if (metric.startsWith("container_cpu") && pod.kills().contains(minute)) {
-                    // another container begins to count from 0
+                    // The counter of a restarted container starts at 0.
                     sum = 0;
                 }
                 if ((minute - pod.from()) % pod.every() == 0) {
