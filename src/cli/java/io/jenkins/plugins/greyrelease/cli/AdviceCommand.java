@@ -30,7 +30,7 @@ abstract class AdviceCommand extends FleetCommand {
         options = new TaskOptions(step, Set.of("clusters"));
     }
 
-    /** Called by the parser with this command. */
+    /** Called by picocli with this command's specification. */
     @Spec
     void setOptions(CommandSpec own) {
         options.addTo(own);

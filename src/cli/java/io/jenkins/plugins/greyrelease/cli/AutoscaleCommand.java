@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code grey autoscale}: scales apps where an HPA does not fit, until it is stopped. */
+/** {@code grey autoscale}: scales apps for which an HPA is unsuitable, until it is stopped. */
 @Command(
         name = "autoscale",
         mixinStandardHelpOptions = true,
@@ -95,7 +95,7 @@ final class AutoscaleCommand extends FleetCommand {
         return hasUnknownApp ? ExitCodes.BAD_INPUT : ExitCodes.OK;
     }
 
-    /** A signal gives the leases up before the process ends, so that another one need not wait for them. */
+    /** Releases the Leases on a termination signal, so that another process need not wait for them to expire. */
     private static void untilStopped(AutoscaleService service) {
         try (CtrlC stop = new CtrlC()) {
             service.start();

@@ -11,19 +11,21 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * The questions before a release. An image of another repository may be that of another app: a person is asked, a
- * script is warned in the log. Some fleets want a question before each release.
+ * The confirmation prompts before a release. An image from a different repository may belong to another app, so an
+ * interactive user is asked to confirm it, while a script only gets a warning in the log. A fleet may also require
+ * confirmation of every release.
  *
- * @param asks whether the fleet wants one that no option has answered
- * @param wonders whether a person is asked about what looks like an oversight
+ * @param asks whether the fleet requires a confirmation that no option has given
+ * @param wonders whether to prompt the user about a likely mistake
  */
 record BeginQuestion(boolean asks, boolean wonders, BatchCheck terminal, Consumer<String> log) {
 
     /**
-     * Whether the question of the fleet is to be asked; without a terminal that is a mistake.
+     * Whether to show the fleet's confirmation prompt. It is a usage error if the prompt is needed and there is no
+     * terminal.
      *
-     * @param confirms whether the fleet wants it
-     * @param answered whether an option has answered it
+     * @param confirms whether the fleet requires confirmation
+     * @param answered whether an option has already confirmed
      */
     static boolean asks(CommandSpec spec, boolean confirms, boolean answered) {
         if (confirms && !answered && !Consoles.attended()) {
@@ -34,12 +36,12 @@ record BeginQuestion(boolean asks, boolean wonders, BatchCheck terminal, Consume
         return confirms && !answered;
     }
 
-    /** Whether a Jenkinsfile may begin. */
+    /** Whether a Jenkinsfile may start. */
     boolean confirmed(String file, List<String> clusters) throws InterruptedException {
         return !asks || terminal.confirmed("Run " + file + " for real in " + String.join(", ", clusters) + "?", log);
     }
 
-    /** Whether a release may begin. */
+    /** Whether a release may start. */
     boolean confirmed(LiveSession session, ReleaseSpec wanted) throws InterruptedException {
         boolean odd = wonders && !(wanted.change() instanceof ReleaseSpec.Change.Earlier);
         if (!asks && !odd) {
@@ -52,7 +54,7 @@ record BeginQuestion(boolean asks, boolean wonders, BatchCheck terminal, Consume
                         String.join("\n", forecast.fromElsewhere()) + "\nRelease it all the same?", log)) {
             return false;
         }
-        // a release that would be refused says why itself
+        // A release that would be rejected reports the reason itself.
         return !asks || forecast.plan().isEmpty() || terminal.confirmed(question(forecast, wanted), log);
     }
 

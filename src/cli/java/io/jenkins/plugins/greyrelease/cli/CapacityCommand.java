@@ -4,7 +4,7 @@ import io.jenkins.plugins.greyrelease.step.capacity.CapacityAdviceArgs;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 
-/** {@code grey capacity}: what apps should request. */
+/** {@code grey capacity}: recommends resource requests for apps. */
 @Command(
         name = "capacity",
         mixinStandardHelpOptions = true,

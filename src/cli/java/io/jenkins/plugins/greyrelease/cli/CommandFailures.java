@@ -20,9 +20,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Says once, in words, why a command did not do what it was asked; a stack trace is for {@code --debug} only. */
+/** Reports a command's failure as a single readable message. Stack traces are printed only with {@code --debug}. */
 final class CommandFailures {
-    /** What a user can mend. */
+    /** The errors that the user can fix. */
     private static final List<Class<? extends Throwable>> BAD_INPUT = List.of(
             BadArgumentsException.class,
             ManifestException.class,
@@ -32,7 +32,7 @@ final class CommandFailures {
 
     private CommandFailures() {}
 
-    /** Says what is wrong with the command line itself. */
+    /** Reports a command-line syntax error. */
     static int usage(ParameterException failure, String[] args) {
         CommandLine command = failure.getCommandLine();
         PrintWriter err = command.getErr();
@@ -43,7 +43,7 @@ final class CommandFailures {
         return ExitCodes.BAD_INPUT;
     }
 
-    /** Says what went wrong while this command ran; what is wrong with its arguments, as its options are called. */
+    /** Reports a failure of this command. Invalid arguments are reported under their option names. */
     static int told(Throwable failure, CommandLine command, PrintWriter err, boolean debug) {
         Throwable cause = unwrapped(failure);
         Optional<String> words = cause instanceof BadArgumentsException wrong
@@ -52,7 +52,7 @@ final class CommandFailures {
         return told(cause, words, err, debug);
     }
 
-    /** Says what went wrong. */
+    /** Reports a failure and returns the exit code. */
     static int told(Throwable failure, PrintWriter err, boolean debug) {
         Throwable cause = unwrapped(failure);
         return told(cause, words(cause), err, debug);

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 
-/** {@code grey completion}: a script with which a shell completes commands and options. */
+/** {@code grey completion}: prints a shell completion script. */
 @Command(
         name = "completion",
         mixinStandardHelpOptions = true,
@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
                     + " when the script is made."
         })
 final class CompletionCommand extends BaseCommand {
-    /** The shells; zsh reads the script of bash. */
+    /** The supported shells. zsh uses the bash script. */
     enum Shell {
         BASH,
         ZSH,
@@ -43,7 +43,8 @@ final class CompletionCommand extends BaseCommand {
     }
 
     /**
-     * Whether the command is this one: a later word, such as {@code --on-failure pause}, may be called like another.
+     * Matches the subcommand by position, because a later word, as in {@code --on-failure pause}, may equal another
+     * command's name.
      */
     private static final String COMMAND_IN_FISH = """
             function __grey_command
@@ -52,7 +53,9 @@ final class CompletionCommand extends BaseCommand {
             end
             """;
 
-    /** The same for bash; it replaces a function of picocli's script, which finds the command's name anywhere. */
+    /**
+     * The bash equivalent. It overrides a function in picocli's script that matches the command name at any position.
+     */
     private static final String COMMAND_IN_BASH = """
 
             function CompWordsContainsArray() {
@@ -78,7 +81,7 @@ final class CompletionCommand extends BaseCommand {
         return ExitCodes.OK;
     }
 
-    /** To a person {@code plan --against live} is the command {@code plan}, with more options. */
+    /** Users see {@code plan --against live} as the {@code plan} command with additional options. */
     private static void addLivePlan(Map<String, CommandLine> commands) {
         CommandSpec plan = commands.get("plan").getCommandSpec();
         commands.get(LivePlanCommand.NAME).getCommandSpec().options().stream()
@@ -98,7 +101,9 @@ final class CompletionCommand extends BaseCommand {
                         .collect(Collectors.joining("\n"));
     }
 
-    /** What may follow a command: one of its own commands, for {@code help} any other, or a word of a fixed choice. */
+    /**
+     * Completes the word after a command: a subcommand, any command for {@code help}, or one of a fixed set of values.
+     */
     private static String arguments(String grey, String command, CommandLine line) {
         CommandLine parent = line.getCommand() instanceof CommandLine.HelpCommand ? line.getParent() : line;
         Stream<String> commands = commands(parent).map(Map.Entry::getKey);
@@ -110,13 +115,13 @@ final class CompletionCommand extends BaseCommand {
                 : "\ncomplete -c " + grey + " -f -n '__grey_command " + command + "' -a " + quoted(words);
     }
 
-    /** The commands of a command, by their names, but for hidden ones. */
+    /** Returns the visible subcommands by name. */
     static Stream<Map.Entry<String, CommandLine>> commands(CommandLine parent) {
         return parent.getSubcommands().entrySet().stream()
                 .filter(each -> !each.getValue().getCommandSpec().usageMessage().hidden());
     }
 
-    /** The words that an argument may be, as far as they are known. */
+    /** Returns the known completion candidates of an argument. */
     static List<String> words(ArgSpec argument) {
         List<String> words = new ArrayList<>();
         if (argument.completionCandidates() != null) {
@@ -134,7 +139,7 @@ final class CompletionCommand extends BaseCommand {
                 .collect(Collectors.joining());
     }
 
-    /** How fish is told of an option's value; without a choice of words it offers files. */
+    /** Returns the fish flags for an option's value. Without candidates, fish completes file names. */
     private static String value(OptionSpec option) {
         if (option.arity().max() == 0) {
             return "";

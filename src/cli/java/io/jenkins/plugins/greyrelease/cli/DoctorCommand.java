@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code grey doctor}: whether the clusters can be worked with. */
+/** {@code grey doctor}: checks connectivity and permissions in each cluster. */
 @Command(
         name = "doctor",
         mixinStandardHelpOptions = true,
@@ -119,7 +119,7 @@ final class DoctorCommand extends FleetCommand {
         }
     }
 
-    /** Says what was found; the exit code of this cluster. */
+    /** Prints the findings for a cluster and returns its exit code. */
     private int told(String cluster, CompletableFuture<ClusterCheck> found) {
         ClusterCheck checkup;
         try {

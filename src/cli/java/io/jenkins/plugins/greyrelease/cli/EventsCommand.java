@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** {@code grey events}: tells other systems which pods run where, until it is stopped. */
+/** {@code grey events}: sends pod lifecycle events to other systems until it is stopped. */
 @Command(
         name = "events",
         mixinStandardHelpOptions = true,
@@ -87,7 +87,9 @@ final class EventsCommand extends FleetCommand {
         }
     }
 
-    /** Parses here, because the errors of the option parser and of {@link URI} would quote a secret in the URL. */
+    /**
+     * Parses the URL here, because errors from the option parser and from {@link URI} would include any secret in it.
+     */
     private URI url(String text) {
         String problem = "--to: must be an address such as https://cmdb.example/pods";
         try {
@@ -101,7 +103,7 @@ final class EventsCommand extends FleetCommand {
         }
     }
 
-    /** Empty in a terminal, where a user who only looks must not consume the events of a pipe. */
+    /** Returns empty in a terminal, so that an interactive viewer does not consume the events meant for a pipe. */
     private Optional<EventDestination> destination(Optional<URI> url) {
         if (name != null) {
             requireLabel("--name", name);

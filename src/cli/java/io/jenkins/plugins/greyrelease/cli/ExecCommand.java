@@ -38,7 +38,7 @@ final class ExecCommand extends FleetCommand {
             description = "A program and its arguments, after '--'. One word alone is run by the container's sh.")
     private List<String> command;
 
-    /** Called by the parser with this command. */
+    /** Called by picocli with this command's specification. */
     @Spec
     void setOptions(CommandSpec own) {
         options.addTo(own);

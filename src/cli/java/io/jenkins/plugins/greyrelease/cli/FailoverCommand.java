@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code grey failover}: moves the apps of a cluster or data centre to others. */
+/** {@code grey failover}: moves the apps of a cluster or data centre to other clusters. */
 @Command(
         name = "failover",
         mixinStandardHelpOptions = true,
@@ -77,7 +77,7 @@ final class FailoverCommand extends FleetCommand {
         }
     }
 
-    /** Some fleets want a question before anything changes. */
+    /** Prompts for confirmation if the fleet requires it. */
     private boolean confirmed(LiveSession session, ClusterFailoverArgs args) throws InterruptedException {
         if (!BeginQuestion.asks(spec, clusters.confirms(), options.begin())) {
             return true;
@@ -87,7 +87,7 @@ final class FailoverCommand extends FleetCommand {
         return new BatchCheck(new CheckOptions(), System.in, session.person()).confirmed(question, out()::println);
     }
 
-    /** Ctrl-C lets writes that are under way come to their end. */
+    /** On Ctrl-C, waits for writes in progress to finish. */
     private static FailoverResult await(Failover failover) throws InterruptedException {
         CompletableFuture<FailoverResult> end = failover.start();
         try {
@@ -98,7 +98,7 @@ final class FailoverCommand extends FleetCommand {
         }
     }
 
-    /** What the failover says, with the time where something changes. */
+    /** Prints the failover's output, with timestamps on progress lines. */
     private final class Terminal implements FailoverHooks {
         private final LiveSession session;
 

@@ -27,7 +27,7 @@ abstract class FleetCommand extends BaseCommand {
         }
     }
 
-    /** Ends a listing: names the clusters that could not be read, and returns the exit code. */
+    /** Reports the clusters that could not be read at the end of a listing, and returns the exit code. */
     int reportMissing(Map<String, String> errors) {
         out().flush();
         errors.forEach((cluster, why) -> err().println("grey: " + cluster + " is missing: " + why));

@@ -30,7 +30,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code grey gate --replay}: what {@code metricGate} would have said in the past. */
+/** {@code grey gate --replay}: replays {@code metricGate} on historical metrics. */
 @Command(
         name = "gate",
         mixinStandardHelpOptions = true,
@@ -97,7 +97,7 @@ final class GateCommand extends FleetCommand {
     private List<VersionMetrics> places(
             FleetSpec fleet, MetricServers servers, CountedRequests requests, VersionPodNames pods) {
         List<ClusterSpec> chosen = clusters.chosen(fleet).clusters();
-        // Pod names are unique, so the chosen clusters need no label to be told apart. Service names are not.
+        // Pod names are unique, so the chosen clusters need no distinguishing label. Service names are not unique.
         List<ClusterSpec> others = fleet.clusters().stream()
                 .filter(each -> requests.isByService() || !chosen.contains(each))
                 .toList();
@@ -126,7 +126,7 @@ final class GateCommand extends FleetCommand {
         }
     }
 
-    /** The end of a ReplicaSet's name. */
+    /** Returns the hash at the end of a ReplicaSet's name. */
     private String hash(String option, String replicaSet) {
         Matcher name = REPLICA_SET.matcher(replicaSet);
         if (!name.matches() || !replicaSet.startsWith(app.name() + "-")) {

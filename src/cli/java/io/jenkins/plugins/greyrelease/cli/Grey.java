@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND")
 public final class Grey implements Runnable {
 
-    /** Every subcommand; a new one is added here. */
+    /** All subcommands. Register new subcommands here. */
     private static final List<Class<?>> COMMANDS = List.of(
             PlanCommand.class,
             LivePlanCommand.class,
@@ -79,7 +79,7 @@ public final class Grey implements Runnable {
 
     private Grey() {}
 
-    /** Runs the command; exits with its exit code. */
+    /** Runs the command and exits with its exit code. */
     public static void main(String[] args) {
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
@@ -91,7 +91,10 @@ public final class Grey implements Runnable {
         System.exit(code);
     }
 
-    /** The script {@code grey} sets a locale in which Java reads its arguments; others may start Java without it. */
+    /**
+     * Detects arguments that Java could not decode. The {@code grey} script sets a suitable locale, but other launchers
+     * may not.
+     */
     private static boolean lostCharacters(PrintWriter err, String... args) {
         boolean lost = Arrays.stream(args).anyMatch(each -> each.indexOf('\uFFFD') >= 0);
         if (lost) {
@@ -104,8 +107,8 @@ public final class Grey implements Runnable {
     /**
      * Runs the command.
      *
-     * @param out what it was asked for
-     * @param err progress and errors
+     * @param out receives the requested output
+     * @param err receives progress and errors
      * @return one of {@link ExitCodes}
      */
     public static int run(PrintWriter out, PrintWriter err, String... args) {
@@ -121,7 +124,7 @@ public final class Grey implements Runnable {
 
     /** Runs the command with the given clock and clients. */
     static int run(Connections.Factory connections, PrintWriter out, PrintWriter err, String... args) {
-        // picocli would start Groovy, only to find no closure in a field
+        // Otherwise picocli initializes Groovy just to check fields for closures.
         System.setProperty("picocli.disable.closures", "true");
         Grey grey = new Grey();
         CommandLine command = new CommandLine(grey, new CommandLine.IFactory() {
@@ -142,7 +145,7 @@ public final class Grey implements Runnable {
                 .setExecutionStrategy(parsed -> {
                     Integer helped = CommandLine.executeHelpRequest(parsed);
                     if (helped != null) {
-                        // in colours
+                        // Help bypasses PlainOutput to keep its colours.
                         return helped;
                     }
                     command.setOut(new PlainOutput(out)).setErr(said);
@@ -157,14 +160,14 @@ public final class Grey implements Runnable {
         try {
             return command.execute(routed);
         } catch (Error e) {
-            // picocli hands on what is no Exception, a mistake in a Jenkinsfile among it
+            // picocli does not handle an Error, which a faulty Jenkinsfile can cause.
             return CommandFailures.told(e, said, grey.debug);
         }
     }
 
     /**
-     * The command that the first word names, alone: picocli looks at every option of each command that it is given,
-     * which takes longer than many a command. Help, completion and a mistyped name need all of them.
+     * Returns only the command named by the first argument. picocli inspects every option of every registered command,
+     * which takes longer than many commands run. Help, completion and mistyped names need all commands.
      */
     private static List<Class<?>> concerned(String... args) {
         String first = Arrays.stream(args)

@@ -34,7 +34,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** {@code grey history}: who released what, as the clusters keep it. */
+/** {@code grey history}: shows the release history stored in the clusters. */
 @Command(
         name = "history",
         mixinStandardHelpOptions = true,
@@ -114,7 +114,7 @@ final class HistoryCommand extends FleetCommand {
         }
     }
 
-    /** Releases and deeds in the order in which they began. */
+    /** Formats releases and other actions in order of start time. */
     private static List<String> lines(ReleaseHistory history) {
         record Entry(Instant at, List<String> lines) {}
         return Stream.concat(
@@ -145,7 +145,7 @@ final class HistoryCommand extends FleetCommand {
         return lines;
     }
 
-    /** What was done several times in a row, such as votes on one batch after the other, has one line. */
+    /** Collapses consecutive identical actions, such as votes on successive batches, into one line. */
     private static void deeds(List<Deed> deeds, List<String> lines) {
         for (int at = 0, next; at < deeds.size(); at = next) {
             Deed first = deeds.get(at);

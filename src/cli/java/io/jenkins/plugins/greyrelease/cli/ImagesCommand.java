@@ -21,7 +21,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code grey images}: which application stands on which base image. */
+/** {@code grey images}: shows the base image that each application is built on. */
 @Command(
         name = "images",
         mixinStandardHelpOptions = true,
@@ -70,7 +70,7 @@ final class ImagesCommand extends FleetCommand {
             check(known);
             BaseReport all = LiveSession.await(BaseSurvey.of(session.fleet(), known, session.scheduler()));
             BaseReport report = all.only(each -> wanted(each, known));
-            // what is counted is counted among all of them
+            // The summary counts all apps, including those that --old hides.
             BaseReport shown = old ? report.only(ImagesCommand::isOld) : report;
             out().print(json ? json(shown) : text(shown.lines(), report.summary()));
             out().flush();
@@ -106,14 +106,14 @@ final class ImagesCommand extends FleetCommand {
         return finding.stand().state() == BaseStatus.State.NOT_RELEASED;
     }
 
-    /** The configured registry of its image; empty: none. */
+    /** Returns the name of the configured registry that hosts the image, or an empty string. */
     private static String registry(ContainerImage use, Registries known) {
         try {
             return known.byHost(ImageRef.of(use.image()).registry())
                     .map(Registries.Member::name)
                     .orElse("");
         } catch (IllegalArgumentException e) {
-            // no name of an image, and so of no registry
+            // An invalid image name has no registry.
             return "";
         }
     }
@@ -142,7 +142,7 @@ final class ImagesCommand extends FleetCommand {
                 dash(stand.newest()),
                 use.namespace() + "/" + use.app(),
                 use.container(),
-                // the digest is long, and as JSON it is there
+                // Omit the long digest. The JSON output includes it.
                 use.image().replaceFirst("@.*", ""),
                 String.join(", ", line.clusters()));
     }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code grey isolate}: takes a pod out of service for analysis, and lists those that are. */
+/** {@code grey isolate}: takes a pod out of service for analysis, or lists isolated pods. */
 @Command(
         name = "isolate",
         mixinStandardHelpOptions = true,
@@ -46,7 +46,7 @@ final class IsolateCommand extends FleetCommand {
             description = "Shows the isolated pods of all clusters, or of --app, and changes nothing.")
     private boolean list;
 
-    /** Called by the parser with this command. */
+    /** Called by picocli with this command's specification. */
     @Spec
     void setOptions(CommandSpec own) {
         options.addTo(own);

@@ -7,11 +7,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * How a shell completes an option that takes a list, such as {@code --clusters gd9-a,gd9-b}: the next name after each
- * comma, and none that the list has. The script that picocli writes completes single words only.
+ * Shell completion for list options such as {@code --clusters gd9-a,gd9-b}. After each comma, it offers the names that
+ * are not in the list yet. picocli's own script completes only single words.
  */
 final class ListCompletion {
-    /** Prints what was typed of a list with each name that may come next. */
+    /** Prints the list typed so far, followed by each candidate name. */
     static final String IN_FISH = """
             function __grey_list
                 set -l typed (string replace -r -- '^--[^=]*=' '' (commandline -ct))
@@ -98,12 +98,12 @@ final class ListCompletion {
 
     private ListCompletion() {}
 
-    /** Whether the option takes several words with commas between them. */
+    /** Whether the option takes a comma-separated list. */
     static boolean takes(OptionSpec option) {
         return option.splitRegex().equals(",");
     }
 
-    /** What follows picocli's script, for bash and zsh. */
+    /** Returns the code to append to picocli's script for bash and zsh. */
     static String inBash(CommandLine grey) {
         Map<String, String> places = new TreeMap<>();
         CompletionCommand.commands(grey).forEach(command -> command.getValue().getCommandSpec().options().stream()

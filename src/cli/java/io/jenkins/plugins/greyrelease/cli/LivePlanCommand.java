@@ -29,7 +29,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code grey plan --against live}: what {@code grey run} with the same arguments would do, and whether it may. */
+/**
+ * {@code grey plan --against live}: shows what {@code grey run} would do with the same arguments, and whether it would
+ * be allowed.
+ */
 @Command(
         name = LivePlanCommand.NAME,
         hidden = true,
@@ -59,7 +62,10 @@ final class LivePlanCommand extends BaseCommand {
             description = "Writes the plan, for 'grey run --plan FILE': it carries out this very release, or refuses.")
     private Path outFile;
 
-    /** It has other options than the plan from files, so it is another command to the parser. */
+    /**
+     * Routes {@code plan --against} to this command, which picocli treats as separate because its options differ from
+     * those of the offline plan.
+     */
     static String[] routed(String... args) {
         boolean live = args.length > 0
                 && args[0].equals("plan")

@@ -20,8 +20,8 @@ import okhttp3.OkHttpClient;
 import picocli.CommandLine.Command;
 
 /**
- * {@code grey load-classes}: runs the usual commands on a simulated cluster on loopback. The script {@code grey} lets
- * Java keep the classes that this loads, so that later commands start sooner.
+ * {@code grey load-classes}: runs the common commands against a simulated cluster on loopback. The {@code grey} script
+ * has the JVM archive the loaded classes, so that later commands start faster.
  */
 @Command(
         name = "load-classes",
@@ -36,7 +36,7 @@ final class LoadClassesCommand extends BaseCommand {
     private static final String PIPELINE =
             "canaryBatch(app: 'cart', namespace: 'shop', image: 'cart:3', clusters: ['a'], batches: ['rest']) { }\n";
 
-    /** What real clusters speak, and simulated ones do not: TLS, and HTTP/2. */
+    /** Real clusters use TLS and HTTP/2 but simulated clusters do not, so these classes are loaded explicitly. */
     private static final List<String> CRYPTOGRAPHY = List.of(
             "java.base/sun/security/ssl",
             "java.base/sun/security/util/math/intpoly",
@@ -79,7 +79,7 @@ final class LoadClassesCommand extends BaseCommand {
     private static void loadTransport() throws IOException {
         Path modules = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules");
         for (String each : CRYPTOGRAPHY) {
-            // the curves are in another module since Java 22
+            // The elliptic curve classes moved to another module in Java 22.
             if (Files.isDirectory(modules.resolve(each))) {
                 try (Stream<Path> files = Files.walk(modules.resolve(each))) {
                     load(files.map(file -> file.subpath(2, file.getNameCount())));

@@ -20,8 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Commands for clusters that were left out of a release and still have it. What is left there is rolled back; it is
- * never gone on with. {@code grey resume} then brings them to the version that the others run by now, batch by batch.
+ * Handles commands for clusters that were excluded from a release and still hold its state. The leftover release is
+ * always rolled back, never continued. {@code grey resume} then upgrades these clusters, batch by batch, to the version
+ * that the other clusters run.
  */
 final class MissedRelease {
     private final ReleaseCommand command;
@@ -95,7 +96,7 @@ final class MissedRelease {
                 host, out, err, ResumeHint.goOn(command.spec(), command.app().whole()));
     }
 
-    /** As the release was asked for that they missed, where that is known; else in two batches. */
+    /** Reuses the settings of the missed release if they are known, and otherwise uses two batches. */
     private ReleaseSpec asked(Change change) {
         return now.missed()
                 .get(0)

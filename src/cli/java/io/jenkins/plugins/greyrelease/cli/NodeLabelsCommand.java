@@ -8,7 +8,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code grey node-labels}: labels nodes as a table says. */
+/** {@code grey node-labels}: labels nodes from a table. */
 @Command(
         name = "node-labels",
         mixinStandardHelpOptions = true,

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/** The options that describe what a Jenkinsfile finds around it in a simulation: answers, libraries and parameters. */
+/** The options that define a Jenkinsfile's environment in a simulation: canned answers, libraries and parameters. */
 final class PipelineSurroundings {
     private static final String ANSWERS = "rehearsal.yaml";
 
@@ -38,9 +38,9 @@ final class PipelineSurroundings {
     private final ShellSyntax shells = new ShellSyntax();
 
     /**
-     * Reads the files that the options name.
+     * Reads the files named by the options.
      *
-     * @return supplies a new copy for each run, because a pipeline changes its surroundings
+     * @return supplies a new copy for each run, because a pipeline modifies its environment
      */
     Supplier<PipelineOptions> of(Path jenkinsfile) throws IOException {
         Optional<RehearsalFile> known = answers(jenkinsfile);
@@ -57,7 +57,7 @@ final class PipelineSurroundings {
 
     private PipelineOptions options(Path jenkinsfile, Optional<RehearsalFile> said, Map<String, Path> folders) {
         PipelineOptions plain = PipelineOptions.defaults().workspace(files(jenkinsfile));
-        // what the command line says goes before the file
+        // Command-line parameters take precedence over the file.
         PipelineOptions own = plain.parameters(parameters);
         PipelineOptions answered = said.map(file -> file.applyTo(own)).orElse(own);
         PipelineOptions options = answered.answers(shells.after(answered.answers()));
@@ -68,8 +68,8 @@ final class PipelineSurroundings {
     }
 
     /**
-     * The repository that the Jenkinsfile is in, as Jenkins checks it out; then its folder, and the one of the command
-     * unless it is outside of that repository.
+     * Builds the workspace from the Jenkinsfile's repository, as Jenkins would check it out. It falls back to the
+     * Jenkinsfile's directory, then to the working directory unless that is outside the repository.
      */
     private static Workspace files(Path jenkinsfile) {
         Path beside = jenkinsfile.toAbsolutePath().normalize().getParent();

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code grey plan}: shows which cluster gets how many new pods when. */
+/** {@code grey plan}: shows how many new pods each cluster gets in each batch. */
 @Command(
         name = "plan",
         mixinStandardHelpOptions = true,

@@ -25,7 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
-/** What {@code grey plan} was given; anything may be null that was not. */
+/** The options of {@code grey plan}. Options that were not specified may be null. */
 final class PlanInput {
     private static final Pattern COUNTED = Pattern.compile("(.*)=(\\d{1,6})");
 
@@ -84,9 +84,9 @@ final class PlanInput {
     private boolean strict;
 
     /**
-     * The plan.
+     * Builds the plan.
      *
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing every invalid option
      * @throws IOException if a file cannot be read
      */
     Plan plan() throws IOException {

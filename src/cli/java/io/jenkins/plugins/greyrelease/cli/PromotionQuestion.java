@@ -12,9 +12,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Asks before a release is promoted, and names the batches that are not checked then. */
+/** Prompts for confirmation before a promotion, and lists the batches whose checks would be skipped. */
 final class PromotionQuestion {
-    /** How long to wait for clusters: a promotion may be urgent, and a cluster may not answer. */
+    /** Limits the wait for clusters, because a promotion may be urgent and a cluster may be unreachable. */
     private static final long LONGEST_SECONDS = 10;
 
     private final ReleaseCommand command;

@@ -4,7 +4,7 @@ import io.jenkins.plugins.greyrelease.step.node.RackSpreadArgs;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 
-/** {@code grey racks}: which apps one rack would take. */
+/** {@code grey racks}: shows which apps would lose too many pods if one rack failed. */
 @Command(
         name = "racks",
         mixinStandardHelpOptions = true,

@@ -32,7 +32,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code grey rehearse}: carries a Jenkinsfile out on simulated clusters and shows what happened. */
+/** {@code grey rehearse}: runs a Jenkinsfile on simulated clusters and reports the result. */
 @Command(
         name = "rehearse",
         mixinStandardHelpOptions = true,
@@ -115,7 +115,7 @@ final class RehearseCommand extends BaseCommand {
         };
     }
 
-    /** The last lines of a rehearsal: the outcome in each cluster, the findings and the verdict. */
+    /** Prints the outcome in each cluster, the findings and the verdict. */
     private void printSummary(RehearsalResult result, PrintWriter out) {
         Trace trace = result.trace();
         out.println();

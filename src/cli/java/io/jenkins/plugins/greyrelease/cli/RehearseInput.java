@@ -29,9 +29,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** What {@code grey rehearse} takes in. */
+/** The input options of {@code grey rehearse}. */
 final class RehearseInput {
-    /** Who answers questions. */
+    /** The ways to answer input and approval prompts. */
     enum Approve {
         ALWAYS,
         NEVER,
@@ -43,7 +43,7 @@ final class RehearseInput {
         }
     }
 
-    /** What happens to a paused release. */
+    /** The ways to handle a paused release. */
     enum Paused {
         STOP,
         RESUME,
@@ -152,9 +152,9 @@ final class RehearseInput {
     private TerminalInputGate asking;
 
     /**
-     * The seed to draw a release from, where no Jenkinsfile is given.
+     * Returns the seed for a generated release, or empty if a Jenkinsfile is given.
      *
-     * @throws ParameterException if there is nothing to draw from, or more is given than the seed says
+     * @throws ParameterException if neither is given, or if the options do not fit the chosen mode
      */
     OptionalLong drawn() {
         if (jenkinsfile != null && traffic) {
@@ -187,9 +187,9 @@ final class RehearseInput {
     }
 
     /**
-     * The options.
+     * Builds the rehearsal options.
      *
-     * @param said where a person is asked, and told of what Jenkins would not take
+     * @param said receives prompts, and warnings about code that Jenkins would reject
      * @throws IOException if a file cannot be read
      */
     RehearsalOptions options(PrintWriter said) throws IOException {
@@ -226,7 +226,7 @@ final class RehearseInput {
         };
     }
 
-    /** One person, one terminal. */
+    /** All prompts share one instance, because they read the same terminal. */
     private TerminalInputGate asking(PrintWriter said) {
         if (asking == null) {
             asking = new TerminalInputGate(System.in, said, System.getProperty("user.name", "you"));
@@ -243,7 +243,7 @@ final class RehearseInput {
         };
     }
 
-    /** The command that gives the same rehearsal; no file that is written is in it. */
+    /** Returns the command line that reproduces this rehearsal, without the output file options. */
     private String replay() {
         List<String> words = new ArrayList<>(List.of("./grey", "rehearse", jenkinsfile.toString()));
         add(words, "--manifests", manifests);

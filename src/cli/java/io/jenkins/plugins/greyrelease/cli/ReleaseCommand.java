@@ -22,8 +22,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /**
- * A command for a release that is under way: first to the process that drives it, a Jenkins or another {@code grey}, by
- * a label in the cluster; where nobody does, this command drives it itself.
+ * A command for a release in progress. It is passed through a label in the cluster to the release's owner, which is
+ * Jenkins or another {@code grey} process. If the release has no owner, this process takes it over.
  */
 abstract class ReleaseCommand extends FleetCommand {
     private final Command order;
@@ -43,12 +43,12 @@ abstract class ReleaseCommand extends FleetCommand {
         this.order = order;
     }
 
-    /** What follows each batch, where this command drives the release from here on. */
+    /** Returns the check to run after each batch if this process takes over the release. */
     CheckOptions check() {
         return new CheckOptions();
     }
 
-    /** Asks at the terminal if a confirmation is needed; blocks until somebody says yes or no. */
+    /** Prompts at the terminal if confirmation is needed, and blocks until the user responds. */
     boolean confirmed(LiveSession session, ReleasesUnderWay now) throws InterruptedException {
         return true;
     }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 final class ReleaseCommandSet {
     private ReleaseCommandSet() {}
 
-    /** A command after which batches may follow, so it takes the options of their check. */
+    /** A command that may be followed by further batches, and therefore accepts the check options. */
     private abstract static class Checked extends ReleaseCommand {
         @Mixin
         private CheckOptions check;

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Continues a release that no process drives. This process carries out the command that was left in the cluster. */
+/** Takes over a release that has no owner, and executes the command that was left in the cluster. */
 final class ReleaseTakeover {
     private final ReleaseCommand command;
     private final LiveSession session;
@@ -57,7 +57,7 @@ final class ReleaseTakeover {
                         && !command.without().contains(each))
                 .toList();
         if (!gone.isEmpty() && (!back || command.clusters.chooses())) {
-            // a cluster that is no longer in the fleet is left out of the rollback
+            // A full rollback skips clusters that are no longer in the fleet. Other cases need every cluster.
             return refused(
                     asking,
                     "nobody drives " + release + ", so this command would, and needs all its clusters: "
@@ -72,7 +72,7 @@ final class ReleaseTakeover {
                             + " batch: say --check COMMAND, --ask or --no-check");
         }
         if (command.order() == Command.RESUME && now.paused().isEmpty()) {
-            // the release is not paused: there is nothing more to do than to continue it
+            // The release is not paused, so taking it over is enough to continue it.
             LiveSession.await(asking.withdraw());
         }
         out.println("nobody drives " + release + ": this command does");
@@ -81,7 +81,7 @@ final class ReleaseTakeover {
         LiveHost host = new LiveHost(session, begin(request.isPresent()), after, out) {
             @Override
             public void log(ReleaseEvent event) {
-                // the plan of the new version would look as if the release went on
+                // Printing the plan of the new version would suggest that the release is continuing.
                 if (!stays || event.kind() != ReleaseEvent.Kind.ATTACHED) {
                     super.log(event);
                 }
@@ -110,7 +110,7 @@ final class ReleaseTakeover {
         return known ? rollouts : (spec, hooks, ifBusy) -> rollouts.takeBack(spec, hooks);
     }
 
-    /** The clusters have everything that a rollback needs. */
+    /** Builds a minimal specification, because the clusters hold everything that a rollback needs. */
     private ReleaseSpec unknown() {
         Map<String, Object> given = Map.of(
                 "app", command.app().name(),

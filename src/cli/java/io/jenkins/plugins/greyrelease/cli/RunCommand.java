@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code grey run}: a release for real, or a Jenkinsfile with all that it does. */
+/** {@code grey run}: runs a release or a whole Jenkinsfile against real clusters. */
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,

@@ -34,7 +34,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code grey simulate}: simulated clusters that anything can talk to. */
+/** {@code grey simulate}: serves simulated clusters to any Kubernetes client. */
 @Command(
         name = "simulate",
         mixinStandardHelpOptions = true,
@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
             "  grey simulate fleet.yaml --app shop/cart --new-image '*/cart:2.0' --fault broken-image:never-ready"
         })
 final class SimulateCommand extends BaseCommand {
-    /** How long the apps have been there when the command begins to serve; more than they need to come up. */
+    /** The age of the apps when serving starts. It is longer than they need to become ready. */
     private static final Duration AGE = Duration.ofMinutes(30);
 
     private static final int TOKEN_LENGTH = 32;
@@ -136,7 +136,7 @@ final class SimulateCommand extends BaseCommand {
         FleetSpec clusters = FleetReader.read(fleet.toString(), TextFiles.read(fleet));
         String secret = token == null ? new RandomIds().next(TOKEN_LENGTH) : token;
         try (LiveScheduler live = new LiveScheduler(2, this::told)) {
-            // whatever looks at the clusters counts ages by the clock of this machine
+            // Clients compute object ages from this machine's clock.
             VirtualTime time = new VirtualTime(live.now().minus(AGE));
             StandaloneClusters simulation = simulation(clusters, time);
             List<HttpSite> sites = services ? simulation.createServices() : List.of();
@@ -212,7 +212,7 @@ final class SimulateCommand extends BaseCommand {
         }
     }
 
-    /** @param namespace for objects that name none */
+    /** @param namespace the default for objects without a namespace */
     private Manifests loaded(String namespace) throws IOException {
         List<Manifests> all = new ArrayList<>();
         for (Path path : manifests) {
@@ -252,7 +252,7 @@ final class SimulateCommand extends BaseCommand {
         err().println("serving until Ctrl-C");
     }
 
-    /** It holds a token: nobody else is to read it. */
+    /** The kubeconfig contains a token, so only its owner may read it. */
     private void write(String text) throws IOException {
         Files.writeString(kubeconfig, "");
         if (Files.getFileAttributeView(kubeconfig, PosixFileAttributeView.class) != null) {
@@ -267,7 +267,7 @@ final class SimulateCommand extends BaseCommand {
         try {
             new CountDownLatch(1).await();
         } catch (InterruptedException e) {
-            // the program that runs this command wants it to end
+            // The embedding program has interrupted this command.
             Runtime.getRuntime().removeShutdownHook(onCtrlC);
         }
     }

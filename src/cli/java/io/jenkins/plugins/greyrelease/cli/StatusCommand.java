@@ -34,7 +34,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code grey status}: releases under way, as the clusters themselves tell. */
+/** {@code grey status}: shows the releases in progress, read directly from the clusters. */
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
@@ -48,12 +48,11 @@ import picocli.CommandLine.Option;
         })
 final class StatusCommand extends FleetCommand {
 
-    /** Between two drawings. */
     private static final Duration EVERY = Duration.ofMillis(500);
 
     private static final Duration FAILOVER_INTERVAL = Duration.ofSeconds(3);
 
-    /** The Deployments that failovers have labelled, by cluster. With {@code --app}, they are not listed. */
+    /** The Deployments labelled by failovers, by cluster. Not listed with {@code --app}. */
     private volatile Asked<List<Deployment>> labelled = new Asked<>(Map.of(), Map.of());
 
     @Mixin
@@ -85,12 +84,13 @@ final class StatusCommand extends FleetCommand {
             out().flush();
             return failovers(first).isUnfinished() || !labelled.errors().isEmpty() ? ExitCodes.OPEN : code(first);
         } catch (InterruptedException e) {
-            // Ctrl-C is the normal end of --watch. Without it, 0 would claim that no release is in progress.
+            // Ctrl-C is the normal way to end --watch. Otherwise, exit code 0 would imply that no release is in
+            // progress.
             return watch ? ExitCodes.OK : ExitCodes.ABORTED;
         }
     }
 
-    /** With {@code --watch}, lists them again and again. */
+    /** With {@code --watch}, repeats the listing periodically. */
     private CompletableFuture<Void> listFailovers(LiveSession session) {
         return OpenMove.list(session.fleet()).thenAccept(found -> {
             labelled = found;
@@ -128,7 +128,10 @@ final class StatusCommand extends FleetCommand {
                 : StatusText.of(clusters, failoverLines(clusters), now, resume(clusters, now), width);
     }
 
-    /** How to go on. A person looks after each batch: the check that it had is not known here. */
+    /**
+     * Builds the command line that resumes a release. It prompts the user after each batch, because the original check
+     * is unknown.
+     */
     private Function<ReleaseOverview, String> resume(List<ClusterReading> seen, Instant now) {
         Map<AppKey, Long> releases = ReleaseOverview.of(seen, now).stream()
                 .collect(Collectors.groupingBy(ReleaseOverview::key, Collectors.counting()));
@@ -149,7 +152,7 @@ final class StatusCommand extends FleetCommand {
         return open ? ExitCodes.OPEN : ExitCodes.OK;
     }
 
-    /** Nothing is under way of an app that is not there either, but its name may be mistyped. */
+    /** Reports an app that no cluster has. This is an error, because the name may be mistyped. */
     private int unknown(AppKey wanted, FleetWatch fleet, List<ClusterReading> clusters) throws InterruptedException {
         List<String> silent = clusters.stream()
                 .filter(each -> each.silence().isPresent())
@@ -165,7 +168,10 @@ final class StatusCommand extends FleetCommand {
         return silent.isEmpty() ? ExitCodes.BAD_INPUT : ExitCodes.OPEN;
     }
 
-    /** Draws it again and again: on a terminal always, since times pass, and else when something has changed. */
+    /**
+     * Redraws the status periodically. A terminal is always redrawn because it shows elapsed times; other output is
+     * written only on a change.
+     */
     private final class Screen {
         private final LiveSession session;
         private final LinkedBlockingQueue<Boolean> ticks = new LinkedBlockingQueue<>();

@@ -11,11 +11,11 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /**
- * Keeps the log of the plugin's classes off the terminal, since commands print themselves what happens. With
- * {@code --debug} it prints one line for each entry down to {@code FINE}.
+ * Suppresses the plugin's log on the terminal, because commands print their own progress. With {@code --debug}, it
+ * prints one line for each entry down to {@code FINE}.
  */
 final class TerminalLog extends Handler {
-    /** A field, because Java forgets the level of a logger without references. */
+    /** Holds a strong reference, because an unreferenced logger is garbage-collected and loses its level. */
     private static final Logger OURS = Logger.getLogger("io.jenkins.plugins.greyrelease");
 
     private static final DateTimeFormatter TIME =
@@ -27,7 +27,7 @@ final class TerminalLog extends Handler {
         this.err = new PlainOutput(err);
     }
 
-    /** To be called once, when the process starts. */
+    /** Call once at process startup. */
     static void begin(PrintWriter err, String... args) {
         OURS.setUseParentHandlers(false);
         OURS.setLevel(Level.OFF);

@@ -25,9 +25,9 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * One release that a command carries out: the question before it, its log and its end.
+ * Runs one release from the command line, including its confirmation prompt, log and result.
  *
- * @param begin whether it begins without the question of the fleet
+ * @param begin whether to skip the fleet's confirmation prompt
  */
 record TerminalRelease(CommandSpec spec, FleetOptions clusters, CheckOptions check, boolean begin) {
 
@@ -39,7 +39,7 @@ record TerminalRelease(CommandSpec spec, FleetOptions clusters, CheckOptions che
                 log);
     }
 
-    /** The report of what runs, if a file was named for it. */
+    /** Creates the live report if a file was specified. */
     Optional<LiveReport> page(LiveSession session, String title, Path file) {
         return Optional.ofNullable(file)
                 .map(path -> new LiveReport(
@@ -47,7 +47,7 @@ record TerminalRelease(CommandSpec spec, FleetOptions clusters, CheckOptions che
     }
 
     /**
-     * Carries out the release that a command proposes.
+     * Runs the release that a command proposes.
      *
      * @param canaryBatch the arguments of that step
      * @return the exit code
@@ -58,10 +58,10 @@ record TerminalRelease(CommandSpec spec, FleetOptions clusters, CheckOptions che
     }
 
     /**
-     * Carries it out.
+     * Runs the release.
      *
-     * @param saved the plan that the release has to be the one of
-     * @param report where a report goes, or null
+     * @param saved the saved plan that the release must match
+     * @param report the report file, or null
      * @return the exit code
      */
     int run(ReleaseRequest request, Optional<SavedRelease> saved, Path report) throws IOException {

@@ -25,7 +25,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code grey traffic}: rules for proxies outside Kubernetes, with the addresses of pods, until it is stopped. */
+/**
+ * {@code grey traffic}: publishes routing rules and pod addresses to proxies outside Kubernetes until it is stopped.
+ */
 @Command(
         name = "traffic",
         mixinStandardHelpOptions = true,
@@ -113,7 +115,7 @@ final class TrafficCommand extends FleetCommand {
         }
     }
 
-    /** Readers see the former rules or the new ones, never a part of them. */
+    /** Writes atomically, so that readers never see a partial file. */
     private void write(String rules) {
         try {
             AtomicFiles.write(file, rules.getBytes(StandardCharsets.UTF_8));

@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code grey versions}: what runs where. */
+/** {@code grey versions}: shows which version of each app runs in each cluster. */
 @Command(
         name = "versions",
         mixinStandardHelpOptions = true,
@@ -92,7 +92,7 @@ final class VersionsCommand extends FleetCommand {
                         : "; not read: " + String.join(", ", fleet.errors().keySet()));
     }
 
-    /** A row for each version. */
+    /** Returns one row for each version. */
     private static List<List<String>> rows(AppVersions app, FleetVersions fleet) {
         List<List<String>> rows = new ArrayList<>();
         for (Version version : app.versions()) {

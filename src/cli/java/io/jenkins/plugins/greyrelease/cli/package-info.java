@@ -1,2 +1,2 @@
-/** The {@code grey} command: one class for each of its commands. */
+/** The {@code grey} command, with one class for each subcommand. */
 package io.jenkins.plugins.greyrelease.cli;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Somebody closes the terminal that {@code grey} runs in; {@code script} makes one. */
+/** Tests closing the terminal in which {@code grey} runs. The {@code script} program provides the terminal. */
 class ClosedTerminalTest {
     private static ServedClusters clusters;
 
@@ -35,7 +35,7 @@ class ClosedTerminalTest {
         clusters.close();
     }
 
-    /** What was said until this, or all of it. */
+    /** Returns the output up to the line that ends with this text, or all of the output. */
     private static String until(Process process, String words) throws Exception {
         BufferedReader said = process.inputReader();
         return CompletableFuture.supplyAsync(() -> {
@@ -59,7 +59,7 @@ class ClosedTerminalTest {
                 before + "\nexec '" + String.join("' '", OwnProcess.grey())
                         + "' run --context gd9-a --kubeconfig kubeconfig --app shop/" + app + " --image " + app
                         + ":2 --batches 1,rest " + after + "\n");
-        // a build that was started with nohup hands on that the signal of a closed terminal is ignored
+        // A build started with nohup passes on an ignored SIGHUP, so restore the default handling.
         Process terminal = new ProcessBuilder(
                         "env", "--default-signal=HUP", "script", "-qefc", "sh " + run, "/dev/null")
                 .directory(dir.toFile())

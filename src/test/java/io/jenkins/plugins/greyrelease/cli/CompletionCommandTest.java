@@ -52,7 +52,7 @@ class CompletionCommandTest {
                 .containsPattern("__grey_command help' -a '[^']*\\brollback\\b");
     }
 
-    /** The script of bash keeps the values of an option in a variable that has the name of what the option takes. */
+    /** The bash script stores an option's values in a variable that is named after the option's parameter label. */
     @Test
     void noTwoChoicesOfACommandShareAVariable() {
         for (String function : said("completion", "bash").split("\nfunction ")) {
@@ -67,7 +67,7 @@ class CompletionCommandTest {
         }
     }
 
-    /** {@code pause} is a command too. */
+    /** {@code pause} is also the name of a command. */
     @Test
     void bashKnowsTheCommandByItsPlace() throws Exception {
         Path script = Files.writeString(folder.resolve("complete.sh"), said("completion", "bash") + """
@@ -80,7 +80,7 @@ class CompletionCommandTest {
                           """);
         Path answer = folder.resolve("answer");
         Process bash = new ProcessBuilder("bash", script.toString())
-                // bash says there that this is no key press
+                // bash warns on stderr that no completion is in progress.
                 .redirectError(folder.resolve("errors").toFile())
                 .redirectOutput(answer.toFile())
                 .start();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is told in which case, {@code events.EventsServiceTest} shows. */
+/** Tests the command itself. {@code events.EventsServiceTest} covers which events are sent. */
 class EventsCommandTest {
     @TempDir
     private Path dir;

@@ -32,11 +32,11 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs every command and every step in the situations for which the manual promises an exit code.
+ * Runs every command and every step in the situations for which the manual specifies an exit code.
  *
- * <p>Each row is first run with good input, which proves that a failure in the other cells has the intended cause.
+ * <p>Each row is first run with valid input, which proves that a failure in the other cells has the intended cause.
  * Steps run twice, with {@code grey run} and with {@code grey rehearse}. The fleet has the clusters east and west, and
- * west is the one that fails: a partial result is what is most easily mistaken for success.
+ * only west fails, because a partial result is most easily mistaken for success.
  */
 class ExitCodesTest {
     /** Longer than a release waits for an unreachable cluster before it starts. */
@@ -144,13 +144,13 @@ class ExitCodesTest {
                         .skip(GOOD_INPUT, "serves in real time until Ctrl-C; see SimulateCommandTest"),
                 command("doctor FLEET_OPTIONS --namespace {namespace}")
                         .skip(UNKNOWN_APP, NO_APP)
-                        // Its work is to check permissions, which may be granted before the first app is deployed.
+                        // doctor checks permissions, which may be granted before the first app is deployed.
                         .expect(UNKNOWN_NAMESPACE, ExitCodes.OK, "namespace shpo has no Deployment"),
                 command("gate FLEET_OPTIONS --clusters east --app {namespace}/{app} --replay REPLAY"
                                 + " --old {app}-79445f78d9 --new {app}-86b9c8f58f")
                         .skip(UNREACHABLE_CLUSTER, "queries only the source of metrics")
                         .skip(GOOD_INPUT, "needs recorded metrics; see GateCommandTest")
-                        // Without a cluster, a misspelled name cannot be told from an app that had no requests.
+                        // Without a cluster, a misspelled name is indistinguishable from an app that had no requests.
                         .expect(UNKNOWN_NAMESPACE, ExitCodes.FAILED, "got 0 requests")
                         .expect(UNKNOWN_APP, ExitCodes.FAILED, "got 0 requests"),
                 command("bench").coveredBy("creates its own simulated clusters and apps, and reads no input file"));
@@ -265,7 +265,7 @@ class ExitCodesTest {
         return new Row(line.split(" ")[0], line);
     }
 
-    /** A command for a release in progress. There is none here; LiveCommandsTest covers the case that there is. */
+    /** A command for a release in progress. No release is running here; LiveCommandsTest covers the other case. */
     private static Row control(String line) {
         return command(line + " FLEET_OPTIONS --app {namespace}/{app}")
                 .expect(GOOD_INPUT, ExitCodes.BAD_INPUT, "no release of shop/cart is under way");
@@ -275,7 +275,7 @@ class ExitCodesTest {
         return new Row(call.substring(0, call.indexOf('(')), call);
     }
 
-    /** A step that works only in the block of a release. Its arguments are checked anywhere. */
+    /** A step that works only in the block of a release. Its arguments are validated even outside a release. */
     private static Row check(String call) {
         Row row = step(call);
         row.goodText = "canaryBatch(app: 'cart', namespace: 'shop', image: '" + IMAGE + "', batches: [1, 'rest'],"
@@ -286,9 +286,9 @@ class ExitCodesTest {
     }
 
     /**
-     * A command line or a step call. Its text has placeholders for what the situations change: {@code {namespace}},
-     * {@code {app}}, and for oversized input an input {@code <file>} or {@code {padding}}. Without the last two, the
-     * oversized input of a command is its fleet file, and that of a step is its namespace.
+     * A command line or a step call. Its text has placeholders for the values that the situations change: {@code
+     * {namespace}}, {@code {app}}, and an input {@code <file>} or {@code {padding}} for oversized input. Without the
+     * last two, the oversized input is the fleet file for a command and the namespace for a step.
      */
     private static final class Row {
         private final String name;
@@ -323,13 +323,16 @@ class ExitCodesTest {
             return wholeFleet().skip(UNREACHABLE_CLUSTER, NO_CLUSTER);
         }
 
-        /** A service outlives an outage and waits for objects that are created later, but it must log the problem. */
+        /**
+         * A long-running service survives an outage and waits for objects that are created later, but must log the
+         * problem.
+         */
         Row keepsRunning(Situation... situations) {
             keepsRunning.addAll(List.of(situations));
             return this;
         }
 
-        /** Real layers are packed on other threads in real time, so good input is only rehearsed. */
+        /** Real layers are packed on other threads in real time, so valid input is only rehearsed. */
         Row buildsLayers() {
             buildsLayers = true;
             return this;
@@ -388,7 +391,7 @@ class ExitCodesTest {
             }
         }
 
-        /** {@code doctor} tests the HTTP client itself, and it never waits. */
+        /** Runs over HTTP, because {@code doctor} tests the HTTP client itself and never waits. */
         private VirtualFleet.Result overHttp() throws IOException {
             Path fleet = Path.of(shell.file("served.yaml", FLEET));
             try (ServedClusters served = ServedClusters.of(fleet, shell.path("cluster.yaml"))) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rehearsal says how long apps were without service. */
+/** Tests that a rehearsal reports how long apps were without service. */
 class FailoverRehearsalTest {
     @TempDir
     private Path dir;
@@ -17,7 +17,7 @@ class FailoverRehearsalTest {
     private Shell shell;
     private String jenkinsfile;
 
-    /** The app runs in gd9 alone when that is lost, five minutes after the beginning. */
+    /** The app runs only in gd9 when that cluster is lost, five minutes after the start. */
     @BeforeEach
     void anAppThatOnlyOneClusterRuns() throws IOException {
         shell = new Shell(dir);
@@ -65,7 +65,7 @@ class FailoverRehearsalTest {
         assertThat(shell.out()).contains("gd9: 20 -> 0 pods", "1 app always had pods that serve");
     }
 
-    /** For a minute all its pods are those of the release's canary. */
+    /** For one minute, all of the app's pods belong to the canary. */
     @Test
     void whereAReleaseIsCarriedOutBeforeIt() throws IOException {
         String released = shell.file("Released", """

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Steps take their release from the enclosing block, whatever the pipeline sets in its environment. */
+/** Tests that steps take their release from the enclosing block, regardless of the pipeline's environment variables. */
 class ForgedVariablesTest {
     private static final String FORGED = """
             withEnv(['GREY_RELEASE=forged', 'GREY_CLUSTER=forged', 'GREY_NAMESPACE=forged', 'GREY_APP=forged',

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code grey gate} on a server that answers from a recorded release, whose new version makes twice the errors. */
+/**
+ * Tests {@code grey gate} against a server that replays a recorded release whose new version has twice the error rate.
+ */
 class GateCommandTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -43,7 +45,7 @@ class GateCommandTest {
         server.start();
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
         shell = new Shell(dir);
-        // No kubeconfig has this context: a replay does not connect to the cluster.
+        // No kubeconfig has this context, because a replay does not connect to the cluster.
         shell.file("fleet.yaml", "clusters: [{name: gd9-a, context: unknown}]\nprometheus: {url: \"" + url + "\"}\n");
     }
 

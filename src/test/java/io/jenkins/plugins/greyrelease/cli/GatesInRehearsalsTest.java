@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Gates in the checks of rehearsed releases, on the real engine. */
+/** Tests gates in the checks of rehearsed releases, with the real engine. */
 class GatesInRehearsalsTest {
 
     @Test

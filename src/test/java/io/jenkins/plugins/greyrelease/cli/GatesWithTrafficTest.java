@@ -13,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Gates in rehearsed releases whose requests follow route weights. The app has four pods and 40 requests a second. */
+/**
+ * Tests gates in rehearsed releases whose requests follow route weights. The app has four pods and 40 requests per
+ * second.
+ */
 class GatesWithTrafficTest {
     private static final String APP = """
         apiVersion: apps/v1
@@ -110,7 +113,9 @@ class GatesWithTrafficTest {
         assertThat(gates.subList(1, 3)).allMatch(line -> line.contains("Gate: not compared"));
     }
 
-    /** The first release installs a version that logs errors, so that both versions of the second one do. */
+    /**
+     * The first release installs a version that logs errors, so that both versions in the second release log errors.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"[10, 100]", "[80, 100]"})
     void moreTrafficDoesNotMakeLogsWorse(String weights) throws IOException {

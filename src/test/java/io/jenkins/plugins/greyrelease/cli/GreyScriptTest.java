@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script that starts the command, as cron and containers call it: in the locale C. */
+/** Tests the launcher script in the C locale, as cron and containers run it. */
 class GreyScriptTest {
     private static final String PIPELINE =
             "canaryBatch(app: 'web', image: 'shop/web:2', clusters: ['a'], batches: ['rest']) { }\n";
@@ -27,7 +27,9 @@ class GreyScriptTest {
     @TempDir
     private Path folder;
 
-    /** Java archives no classes of folders, so that nothing is to be loaded for it; see {@link GreyStartTest}. */
+    /**
+     * Skips {@code load-classes}, because Java does not archive classes from directories. See {@link GreyStartTest}.
+     */
     static final class WithoutArchive {
         private WithoutArchive() {}
 
@@ -38,7 +40,7 @@ class GreyScriptTest {
         }
     }
 
-    /** A copy of the script beside a jar that points at the classes under test. */
+    /** Installs a copy of the script next to a jar that references the classes under test. */
     @BeforeEach
     void install() throws IOException {
         Files.copy(Path.of("grey"), folder.resolve("grey"));
@@ -67,7 +69,7 @@ class GreyScriptTest {
                 .contains("set LC_ALL=C.UTF-8", "exit code 2");
     }
 
-    /** No step needs the cluster, so that nobody calls it. */
+    /** No step uses the cluster, so it is never contacted. */
     @Test
     void commandsOfAPipelineGetAndSayWhatIsNotAscii() throws IOException, InterruptedException {
         Files.writeString(
@@ -80,7 +82,7 @@ class GreyScriptTest {
                 .contains("| 发布", "| 张三", "完成");
     }
 
-    /** Build tools say the class path of tests as a property, others hand over a class loader. */
+    /** Some test runners provide the class path as a system property, and others through a class loader. */
     private static Stream<String> classes() {
         return GreyScriptTest.class.getClassLoader() instanceof URLClassLoader loader
                 ? Stream.of(loader.getURLs()).map(URL::toString)

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The archive of classes that the script {@code grey} keeps, with a small program in place of the command. */
+/**
+ * Tests the class data archive that the {@code grey} script maintains, with a small program in place of the command.
+ */
 class GreyStartTest {
     private static final String MAKES = "preparing a faster start";
     private static final String FROM_ARCHIVE = Program.class.getName() + " source: shared objects file";
@@ -29,7 +31,7 @@ class GreyStartTest {
 
     private String options = "-Xlog:class+load";
 
-    /** Stands in for the command. */
+    /** A fake command. */
     static final class Program {
         private Program() {}
 
@@ -60,7 +62,7 @@ class GreyStartTest {
             entries.putNextEntry(new JarEntry(file));
             from.transferTo(entries);
         }
-        // as one that was built before
+        // Backdate the jar, as if it had been built earlier.
         Files.setLastModifiedTime(jar, FileTime.from(Instant.now().minusSeconds(60)));
     }
 

@@ -32,7 +32,7 @@ class GreyTest {
         assertThat(out.toString()).contains("Exit codes:").contains("130").contains("bad input");
     }
 
-    /** The list of commands shows the first paragraph of each alone. */
+    /** The command list shows only the first paragraph of each description. */
     @Test
     void theListOfCommandsHasWholeSentences() {
         assertThat(grey("--help")).isZero();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code grey images} on simulated clusters and stand-in registries, all of them behind HTTP. */
+/** Tests {@code grey images} with simulated clusters and fake registries, all served over HTTP. */
 class ImagesCommandTest {
     private static final SampleImage OLD = SampleImage.of("tomcat 1", 10);
     private static final SampleImage NOW = SampleImage.of("tomcat 2", 10);

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code kubectl} asks of simulated clusters; with the real one, where it is installed. */
+/**
+ * Tests the requests that {@code kubectl} sends to simulated clusters, and runs the real {@code kubectl} if it is
+ * installed.
+ */
 class KubectlTest {
     private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
 
@@ -44,7 +47,7 @@ class KubectlTest {
         clusters.close();
     }
 
-    /** As kubectl over plain HTTP: without a token. */
+    /** Sends no token, like kubectl over plain HTTP. */
     private static JsonNode get(String path, String accept) throws Exception {
         String server = new YAMLMapper()
                 .readTree(clusters.kubeconfig())
@@ -76,7 +79,7 @@ class KubectlTest {
                 .isEqualTo(404);
     }
 
-    /** Clients of today ask for it first, and list if it is refused as invalid. */
+    /** Current clients try this first, and fall back to a list if it is rejected as invalid. */
     @Test
     void aWatchThatBeginsWithAllObjectsIsRefused() throws Exception {
         String path = "/apis/apps/v1/deployments?watch=true&sendInitialEvents=true";

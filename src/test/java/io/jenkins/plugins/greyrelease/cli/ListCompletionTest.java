@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real shells, with the tabulator key where they allow it. */
+/** Tests completion in real shells, with a real Tab key press where possible. */
 class ListCompletionTest {
-    /** What bash does when the key is pressed. */
+    /** Emulates what bash does when Tab is pressed. */
     private static final String BASH = """
             source "$1"
             COMP_LINE="grey $2"
@@ -56,7 +56,7 @@ class ListCompletionTest {
         Path answer = folder.resolve("answer");
         Process process = new ProcessBuilder(
                         shell, Files.writeString(folder.resolve("code"), code).toString(), script.toString(), typed)
-                // bash says there that this is no key press
+                // bash warns on stderr that no completion is in progress.
                 .redirectError(folder.resolve("errors").toFile())
                 .redirectOutput(answer.toFile())
                 .start();
@@ -65,7 +65,7 @@ class ListCompletionTest {
     }
 
     private void completes(String shell, String code) throws Exception {
-        // two are there, and the first of them begins in the same way
+        // Two names have this prefix, and the first is already in the list.
         assertThat(completed(shell, code, "doctor --step pdbGuard,capacity,capa"))
                 .isEqualTo("<doctor --step pdbGuard,capacity,capacityAdvice>");
         assertThat(completed(shell, code, "--debug doctor --step=pdbGuard,rackS"))

@@ -15,9 +15,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code grey simulate} in a process of its own, because all servers of a process share their limits. */
+/** Runs {@code grey simulate} in its own process, because all HTTP servers in a JVM share their limits. */
 class ManyConnectionsTest {
-    /** More than Java's server keeps by itself. */
+    /** More than the JDK's HTTP server keeps open by default. */
     private static final int CONNECTIONS = 220;
 
     private static final String LENGTH = "Content-length: ";
@@ -57,7 +57,10 @@ class ManyConnectionsTest {
         }
     }
 
-    /** Without a token: the refusal is an answer too. Reads all of it, so that the next one begins at its beginning. */
+    /**
+     * Sends no token, because a rejection also counts as a response. Reads the whole response, so that the connection
+     * can be reused.
+     */
     private static boolean answers(Socket socket, URI cluster) throws IOException {
         String request = "GET " + cluster.getPath() + "/version HTTP/1.1\r\nHost: a\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster that goes down with a release half done, while the others go back. Each test has an app of its own. */
+/**
+ * Tests a cluster that goes down in the middle of a release while the others are rolled back. Each test has its own
+ * app.
+ */
 @Order(1)
 class MissedReleaseTest {
     private static ServedClusters clusters;
@@ -33,7 +36,7 @@ class MissedReleaseTest {
         String all = clusters.kubeconfig();
         Files.writeString(dir.resolve("up"), all);
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            // nobody listens there once it is closed
+            // Nothing listens on this port once the socket is closed.
             Files.writeString(
                     dir.resolve("down"),
                     all.replaceAll("http://[^ ]+/gd9-b", "http://127.0.0.1:" + free.getLocalPort() + "/gd9-b"));
@@ -61,7 +64,7 @@ class MissedReleaseTest {
         return shell.grey(words(kubeconfig, line));
     }
 
-    /** Ended in gd9-a, one pod of the second version in gd9-b, and nobody drives it. */
+    /** Leaves a release without an owner: finished in gd9-a, and with one new pod in gd9-b. */
     private void begun(String app) throws Exception {
         List<String> words = new ArrayList<>(
                 List.of(words("up", "run --app shop/" + app + " --image " + app + ":2 --batches 1,rest")));

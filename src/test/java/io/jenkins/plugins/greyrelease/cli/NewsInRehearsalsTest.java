@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What tickets and webhooks hear of a rehearsed release; the invariants watch it. */
+/** Tests the ticket updates and webhook notifications of a rehearsed release, with invariants checked. */
 class NewsInRehearsalsTest {
     private static final String FLEET =
             "clusters: [{name: a}]\n" + "notify: [{name: ops, url: 'https://ops.example/hook', secret: ops}]\n";

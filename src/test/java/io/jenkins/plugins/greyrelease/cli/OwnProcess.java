@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** For tests of what belongs to a whole process, such as its loggers. */
+/** Supports tests of process-wide state, such as loggers, by running {@code grey} in a separate JVM. */
 public final class OwnProcess {
     private OwnProcess() {}
 
-    /** The command line that starts {@code grey} with these words, from the classes under test. */
+    /** Returns the command line that starts {@code grey} with these arguments from the classes under test. */
     public static List<String> grey(String... words) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -27,7 +27,7 @@ public final class OwnProcess {
         return List.copyOf(command);
     }
 
-    /** With absolute paths: the process may run in another folder. */
+    /** Uses absolute paths, because the process may run in another directory. */
     private static String classPath() {
         Stream<String> parts = Grey.class.getClassLoader() instanceof URLClassLoader own
                 ? Stream.of(own.getURLs()).map(URL::getPath)

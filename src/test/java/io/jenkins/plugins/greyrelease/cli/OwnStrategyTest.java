@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Releases of an app whose strategy allows no pod above its number; rehearsals check their invariants all the time. */
+/** Tests releases of an app whose strategy allows no surge. The rehearsals check their invariants throughout. */
 class OwnStrategyTest {
     @TempDir
     private Path folder;

@@ -24,22 +24,22 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code grey capacity} says of a week in a real Prometheus; {@code testbed/prometheus/capacity} runs this. */
+/** Tests {@code grey capacity} with a week of data in a real Prometheus. Run by {@code testbed/prometheus/capacity}. */
 class RealCapacityTest {
     private static final int DAY = 24 * 60;
     private static final int APPS = Integer.getInteger("grey.apps", 500);
 
-    /** Of which it is known what is right: how much of what each column has to say. */
+    /** The expected CSV columns for the apps whose correct advice is known. */
     private static final Map<String, List<String>> RIGHT = new TreeMap<>(Map.of(
-            // the busiest of five pods had 600 MiB once
+            // The busiest of five pods peaked at 600 MiB once.
             "cart", List.of("2", "800m", "too large", "2Gi", "690Mi", "too large", "CPU", "08–18"),
             "search", List.of("500m", "1500m", "too small", "512Mi", "640Mi", "too small", "CPU", "all day"),
             "report", List.of("3", "3", "fits", "4Gi", "4100Mi", "fits", "CPU", "00–05"),
             "writer", List.of("100m", "100m", "fits", "256Mi", "230Mi", "fits", "I/O", "all day"),
-            // the new version needs less, and the old one counts all the same
+            // The new version needs less, but the old version still counts.
             "pay", List.of("-", "100m", "no request", "2Gi", "810Mi", "too large", "memory", "all day")));
 
-    /** Stays, for whoever wants to look at it. */
+    /** Kept after the test for inspection. */
     private static final Path CSV = Path.of("target/prometheus/capacity.csv");
 
     private static final Path HTML = Path.of("target/prometheus/capacity.html");
@@ -50,7 +50,7 @@ class RealCapacityTest {
 
     private final Instant end = Instant.now().truncatedTo(ChronoUnit.HOURS);
 
-    /** Cores in the hours of a day from one to another, by the clock of UTC, and in all others. */
+    /** Returns {@code busy} cores between two UTC hours of each day, and {@code calm} cores otherwise. */
     private IntToDoubleFunction hours(int from, int to, double busy, double calm) {
         return minute -> {
             int hour = end.minus(Duration.ofDays(7))
@@ -74,7 +74,7 @@ class RealCapacityTest {
                 .with(pod("a", "cart-79445f78d9-bbbbb", 0, all, day, minute -> 500))
                 .with(pod("a", "cart-79445f78d9-ccccc", 0, all, day, minute -> minute == 3 * DAY + 77 ? 600 : 500))
                 .with(pod("a", "cart-79445f78d9-ddddd", 0, all, day, minute -> 500))
-                // Prometheus was away for a day
+                // Prometheus was down for a day.
                 .with(pod("b", "cart-79445f78d9-fffff", 0, 2 * DAY, day, minute -> 400))
                 .with(pod("b", "cart-79445f78d9-fffff", 3 * DAY, all, day, minute -> 400))
                 .with(new RecordedPod(

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A rehearsal names what it assumed, and its verdict does not claim more than it has shown. */
+/** Tests that a rehearsal lists its assumptions, and that its verdict claims no more than it has verified. */
 class RehearsalAssumptionsTest {
     private static final String WEB = """
         apiVersion: apps/v1

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Rehearsals of people's own manifests, with passwords where people have them: none gets into report, trace, JSON, log
- * or what voters are shown. Credentials of a Jenkinsfile are placeholders here, so that there is nothing to mark.
+ * Rehearses manifests that contain passwords in typical places, and checks that none reaches the report, trace, JSON,
+ * log or approval prompt. Jenkinsfile credentials are placeholders in a rehearsal, so they need no marker.
  */
 @ResourceLock("loggers")
 class RehearsalsKeepSecretsTest {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests what {@code grey run} does and logs for checks, approvals, configuration files and repeated tags. */
+/** Tests the behaviour and log of {@code grey run} for checks, approvals, configuration files and repeated tags. */
 class ReleaseLogTest {
     private static final String FLEET = "clusters: [{name: east, context: east}, {name: west, context: west}]";
     private static final String TARGET = "app: 'cart', namespace: 'shop'";
@@ -80,7 +80,7 @@ class ReleaseLogTest {
         return result.output();
     }
 
-    /** The files in the ConfigMap that the Deployment of cart in east now uses. */
+    /** Returns the files in the ConfigMap that the cart Deployment in east currently uses. */
     private Set<String> releasedFiles() {
         ApiServer server = fleet.cluster("east").server();
         Set<String> used = ConfigReferences.names(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which calls of {@code rollback} in a Jenkinsfile are limited to the run's own release. */
+/** Tests which {@code rollback} calls in a Jenkinsfile are limited to the run's own release. */
 class RollbackInPipelinesTest {
     private static final String NOT_RELEASED =
             "nothing to roll back: this run is failing and has not released shop/cart";

@@ -19,9 +19,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code grey run} offers every parameter of {@code canaryBatch}, and each means the same. */
+/** Tests that {@code grey run} offers every parameter of {@code canaryBatch} with the same meaning. */
 class RunParametersTest {
-    /** What a parameter needs beside it. */
+    /** The other arguments that a parameter requires. */
     private static final Map<String, Map<String, String>> TOGETHER = Map.of(
             "maxFailedClusters", Map.of("onFailure", "continue"),
             "manifest", Map.of("image", ""));
@@ -37,8 +37,8 @@ class RunParametersTest {
     }
 
     /**
-     * Without those that say where it goes: {@code --app} and {@code --clusters} are options of other commands too. A
-     * plan has all parameters.
+     * Excludes the target parameters, because other commands share {@code --app} and {@code --clusters}. Also excludes
+     * {@code plan}, which contains all other parameters.
      */
     static Stream<Parameter<?>> thoseAboutTheRelease() {
         return parameters()
@@ -49,7 +49,7 @@ class RunParametersTest {
         return "--" + parameter.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
     }
 
-    /** Some value that is not what holds if none is given. */
+    /** Returns a value that differs from the default. */
     private static String other(Parameter<?> parameter) {
         if (parameter.name().equals("patch")) {
             return "{spec: {template: {spec: {priorityClassName: high}}}}";
@@ -82,7 +82,7 @@ class RunParametersTest {
     @ParameterizedTest
     @MethodSource("parameters")
     void eachParameterIsAnOption(Parameter<?> parameter) {
-        // a namespace is said before the app's name
+        // The namespace is part of --app.
         String name = parameter.name().equals("namespace") ? "app" : parameter.name();
         assertThat(new CommandLine(new RunCommand()).getCommandSpec().optionsMap())
                 .containsKey(option(name));
@@ -128,7 +128,7 @@ class RunParametersTest {
                 true,
                 "spread",
                 "even");
-        // the last one is not a parameter of rollback
+        // soak is not a parameter of rollback.
         assertThat(asked(Map.of(
                         "earlier", "cart:1", "batches", "1,rest", "supersede", "true", "spread", "even", "soak", "5m")))
                 .isEqualTo(ReleaseRequest.of(StepCatalog.ROLLBACK, step));

@@ -8,13 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** A command that goes on while others are tried. */
+/** A command that runs in the background while a test runs other commands. */
 public final class Running {
     private final CompletableFuture<Integer> code = new CompletableFuture<>();
     private final Said said = new Said();
     private final Thread thread;
 
-    /** Begins it, and waits until it has said this. */
+    /** Starts the command and waits until it has printed this text. */
     public Running(String until, String... words) throws Exception {
         PrintWriter out = new PrintWriter(said, true);
         thread = new Thread(() -> code.complete(Grey.run(out, out, words)));
@@ -22,17 +22,16 @@ public final class Running {
         until(until);
     }
 
-    /** Waits until it has said this. */
+    /** Waits until the command has printed this text. */
     public void until(String text) throws Exception {
         said.when(text).get(LastResort.MINUTES, TimeUnit.MINUTES);
     }
 
-    /** All that it has said. */
+    /** Returns all output so far. */
     public String said() {
         return said.toString();
     }
 
-    /** Whether it has ended. */
     public boolean ended() {
         return code.isDone();
     }
@@ -46,7 +45,7 @@ public final class Running {
         return code.get(LastResort.MINUTES, TimeUnit.MINUTES);
     }
 
-    /** Keeps what was said, and tells when a text was. */
+    /** Captures output, and completes a future when a given text appears. */
     private static final class Said extends StringWriter {
         private final Map<String, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
 

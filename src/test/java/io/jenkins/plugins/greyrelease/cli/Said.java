@@ -3,12 +3,12 @@ package io.jenkins.plugins.greyrelease.cli;
 import java.io.StringWriter;
 import java.util.concurrent.CompletableFuture;
 
-/** What a command says; tells when something has been said. */
+/** Captures a command's output, and completes a future when the expected text appears. */
 public final class Said extends StringWriter {
     public final CompletableFuture<Void> awaited = new CompletableFuture<>();
     private final String what;
 
-    /** @param what to wait for */
+    /** @param what the text to wait for */
     public Said(String what) {
         this.what = what;
     }

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Everything that {@code grey} does with credentials, with secrets that can be told anywhere, at systems that repeat
- * them in whatever they answer: none is printed, logged, written into a file or kept in a cluster.
+ * Runs every {@code grey} feature that uses credentials, with uniquely marked secrets, against servers that echo their
+ * requests. No secret may be printed, logged, written to a file or stored in a cluster.
  */
 @ResourceLock("loggers")
 class SecretsStayTest {
@@ -100,7 +100,7 @@ class SecretsStayTest {
             """.formatted(echo.place(), user);
     }
 
-    /** Runs it and looks at all that came of it. */
+    /** Runs the command and checks all its output for leaks. */
     private String clean(String line, String... more) {
         List<String> words = new ArrayList<>(List.of(line.split(" +")));
         words.addAll(List.of(more));
@@ -133,7 +133,7 @@ class SecretsStayTest {
     }
 
     @ParameterizedTest
-    // what is tried again takes half a minute each
+    // Each of the retried failures would take half a minute.
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"TROUBLE", "CUT"})
@@ -158,7 +158,7 @@ class SecretsStayTest {
     }
 
     @ParameterizedTest
-    // one whose words are read as a Status, one whose words are not, one that seems fine
+    // Covers responses that are parsed as a Status, responses that are not, and responses that appear successful.
     @EnumSource(names = {"FORBIDDEN", "UNAUTHORIZED", "PAGE", "STRANGE", "ELSEWHERE"})
     void clustersThatRepeatWhatTheyAreTold(EchoServer.Manner manner) {
         echo.answer(manner);
@@ -214,7 +214,7 @@ class SecretsStayTest {
         for (String text : bad) {
             shell.file("echoing", text);
             clean("status --context echo --kubeconfig " + dir.resolve("echoing"));
-            // of a fleet the keys are named, which are no place for a secret
+            // Errors in a fleet file quote its keys, which are not expected to hold secrets.
             if (!text.startsWith("{")) {
                 shell.file("fleet.yaml", text + "\n");
                 clean("status", of("gd9-a"));

@@ -21,7 +21,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 
-/** Simulated clusters behind HTTP for commands that work on real ones; their time passes faster than the machine's. */
+/**
+ * Serves simulated clusters over HTTP for commands that expect real clusters. Their clock runs faster than real time.
+ */
 public final class ServedClusters implements AutoCloseable {
     private static final double PACE = 40;
     private static final List<Kind<? extends HasMetadata>> KEPT = List.of(
@@ -42,18 +44,18 @@ public final class ServedClusters implements AutoCloseable {
                 simulation.fleet().clusters(), time, live, new ServedFleet.Options(0, token, PACE), errors::add);
     }
 
-    /** Made-up apps of ten pods. */
+    /** Creates clusters with generated apps of ten pods each. */
     public static ServedClusters of(List<String> clusters, List<String> apps) throws IOException {
         return of(clusters, apps, TOKEN);
     }
 
-    /** As above, with a token of their own. */
+    /** Creates clusters with generated apps and a custom token. */
     static ServedClusters of(List<String> clusters, List<String> apps, String token) throws IOException {
         return new ServedClusters(
                 FleetSpec.simulated(clusters), new Manifests(List.of(), List.of(), List.of()), apps, token);
     }
 
-    /** The clusters of a fleet.yaml with these manifests in them. */
+    /** Creates the clusters of a fleet.yaml and loads these manifests. */
     public static ServedClusters of(Path fleet, Path manifests) throws IOException {
         return new ServedClusters(
                 FleetReader.read(fleet.toString(), Files.readString(fleet)),
@@ -62,7 +64,7 @@ public final class ServedClusters implements AutoCloseable {
                 TOKEN);
     }
 
-    /** All that is kept in a cluster but Secrets, as it would be printed. */
+    /** Returns a cluster's stored objects as YAML, excluding Secrets. */
     String kept(String cluster) {
         ApiServer server = simulation.fleet().cluster(cluster).server();
         return KEPT.stream()

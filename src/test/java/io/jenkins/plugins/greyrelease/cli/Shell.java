@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs the command in a folder of its own and keeps what it said. */
+/** Runs {@code grey} with files in a test directory, and captures its output. */
 public final class Shell {
     private final Path dir;
     private String out = "";
@@ -22,7 +22,7 @@ public final class Shell {
         this.dir = dir;
     }
 
-    /** Writes a file and names it. */
+    /** Writes a file and returns its path. */
     public String file(String name, String text) throws IOException {
         Path file = dir.resolve(name);
         Files.createDirectories(file.getParent());
@@ -37,7 +37,7 @@ public final class Shell {
         return Files.readString(dir.resolve(name));
     }
 
-    /** Runs it; what it says replaces what was said before. */
+    /** Runs the command. Its output replaces the previously captured output. */
     public int grey(String... args) {
         StringWriter said = new StringWriter();
         StringWriter complained = new StringWriter();
@@ -54,7 +54,9 @@ public final class Shell {
         return out();
     }
 
-    /** Rehearses a Jenkinsfile, or what the first word says instead, with report and trace written beside it. */
+    /**
+     * Rehearses a Jenkinsfile, or the option given in its place, and writes the report and trace to the test directory.
+     */
     public int rehearse(String jenkinsfile, String... more) {
         List<String> args = new ArrayList<>(List.of("rehearse", jenkinsfile));
         args.addAll(List.of(more));
@@ -74,7 +76,7 @@ public final class Shell {
         return err;
     }
 
-    /** What {@code --json} printed. */
+    /** Parses the output of {@code --json}. */
     public JsonNode json() throws IOException {
         return new ObjectMapper().readTree(out);
     }

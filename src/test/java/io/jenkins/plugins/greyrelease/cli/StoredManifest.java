@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Writes what a cluster holds after {@code grey run --manifest} was left in its first batch: {@code
- * stored/manifest/gd9-a.json}, which {@code StoredReleaseTest} reads. To be run with the version whose releases are to
- * be kept.
+ * Generates {@code stored/manifest/gd9-a.json} for {@code StoredReleaseTest}: the objects in a cluster after
+ * {@code grey run --manifest} is interrupted in its first batch. Run it with the version whose stored releases must
+ * remain readable.
  */
 final class StoredManifest {
     private static final ObjectMapper JSON = new ObjectMapper();

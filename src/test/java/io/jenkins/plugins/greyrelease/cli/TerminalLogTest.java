@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is logged while a command runs, in a process of its own: loggers belong to the process. */
+/** Tests a command's logging in a separate process, because loggers are process-wide. */
 class TerminalLogTest {
     @TempDir
     private Path dir;

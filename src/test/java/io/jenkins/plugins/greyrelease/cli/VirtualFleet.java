@@ -57,11 +57,11 @@ import java.util.stream.Stream;
 /**
  * Runs commands against simulated clusters, services and registries in virtual time.
  *
- * <p>Threads: the simulation runs on the test's thread and the command on its own. Calls from the command are queued
- * for the simulation, and virtual time advances only while the command waits.
+ * <p>The simulation runs on the test's thread and the command on its own thread. Calls from the command are queued for
+ * the simulation, and virtual time advances only while the command waits.
  */
 final class VirtualFleet {
-    /** For clusters east and west. Commands validate it, but the simulation replaces their clients. */
+    /** A kubeconfig for the clusters east and west. Commands validate it, but the simulation replaces their clients. */
     static final String KUBECONFIG = """
             clusters: [{name: unused, cluster: {server: 'https://unused.example'}}]
             users: [{name: unused, user: {token: unused}}]
@@ -84,14 +84,14 @@ final class VirtualFleet {
     private final SimulatedRegistries registries;
 
     /**
-     * How a command ended.
+     * The result of a command.
      *
-     * @param output stdout and stderr together
+     * @param output stdout and stderr combined
      * @param interrupted whether the command was still running at the time limit
      */
     record Result(int code, String output, boolean interrupted) {}
 
-    /** @param images exist in all registries, beside those that run in the clusters */
+    /** @param images added to all registries, in addition to the images that run in the clusters */
     VirtualFleet(FleetSpec fleet, Manifests manifests, List<String> images) {
         clusters = new StandaloneClusters(fleet, manifests, List.of(), time, 1).fleet();
         manifests
@@ -147,7 +147,7 @@ final class VirtualFleet {
         return new Result(code.get(), output.toString(), interrupted);
     }
 
-    /** Runs one task or event. Returns false if the command waits although nothing happens before {@code end}. */
+    /** Runs one task or event. Returns false if the command is waiting and no event occurs before {@code end}. */
     private boolean step(Thread command, Duration end) {
         // Read the state first: a command that waits has already queued all its calls.
         boolean waits = isWaiting(command);
@@ -157,7 +157,7 @@ final class VirtualFleet {
             return true;
         }
         if (!waits) {
-            // No event tells that a thread has started to wait, so look again shortly.
+            // There is no notification when a thread starts waiting, so poll again shortly.
             LockSupport.parkNanos(POLL_NANOS);
             return true;
         }
@@ -165,7 +165,7 @@ final class VirtualFleet {
         return time.runUntil(() -> time.executed() > before, end);
     }
 
-    /** A thread is still reported as waiting for a moment after its future has completed, so ask the future too. */
+    /** A thread is still reported as waiting for a moment after its future has completed, so check the future too. */
     private static boolean isWaiting(Thread command) {
         Object blocker = LockSupport.getBlocker(command);
         if (blocker instanceof ForkJoinPool.ManagedBlocker future) {
@@ -206,7 +206,8 @@ final class VirtualFleet {
     }
 
     private Object invoke(Cluster cluster, Method method, Object[] args) {
-        // Simulated clusters accept every namespace. A real API server rejects objects in one that does not exist.
+        // Simulated clusters accept every namespace, but a real API server rejects objects in a namespace that does not
+        // exist.
         if (method.getName().equals("create")
                 && args[1] instanceof HasMetadata object
                 && isInUnknownNamespace(object)) {
@@ -240,7 +241,7 @@ final class VirtualFleet {
         }
     }
 
-    /** Virtual time that any thread may use. */
+    /** A thread-safe view of the virtual clock. */
     private final class QueuedScheduler implements Scheduler {
         @Override
         public Instant now() {

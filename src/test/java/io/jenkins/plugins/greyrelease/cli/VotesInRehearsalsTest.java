@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Approvals of a rehearsed release, by named people and the rules that hold in Jenkins. */
+/** Tests approvals in a rehearsed release, with named voters and the same rules as in Jenkins. */
 class VotesInRehearsalsTest {
     private static final String RELEASE = "canaryBatch(app: 'cart', image: 'r/cart:2', clusters: ['a'],"
             + " batches: [1, 'rest']) { manualApproval(message: 'Go on?', approvers: ['ops'], quorum: 2,"

@@ -28,47 +28,47 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * What one release asks of the API servers: every call through the port is counted, on simulated clusters and in
- * virtual time. Each check takes a while, as an approval does; what is asked meanwhile is counted by itself.
+ * Counts the API server calls of one release, on simulated clusters in virtual time. Each check takes some time, like
+ * an approval, and calls made during a check are counted separately.
  *
- * @param calls all of them, in order
- * @param waited how long the checks took together, for each cluster
+ * @param calls all calls, in order
+ * @param waited the total duration of the checks per cluster
  */
 public record ApiCallCount(List<Counted> calls, Duration waited) {
     public ApiCallCount {
         calls = List.copyOf(calls);
     }
 
-    /** What a release is doing when it makes a call; batches are {@code batch 1} and so on. */
+    /** The phase before the first batch. Batch phases are named {@code batch 1} and so on. */
     public static final String PREFLIGHT = "preflight";
 
-    /** Everything after the last check: the hand-over, and what is given back. */
+    /** The phase after the last check: the hand-over and the cleanup. */
     public static final String END = "end";
 
     /**
      * One call.
      *
-     * @param phase {@link #PREFLIGHT}, {@code batch 2}, {@link #END}
-     * @param waiting whether nothing but a check was under way
+     * @param phase {@link #PREFLIGHT}, a batch such as {@code batch 2}, or {@link #END}
+     * @param waiting whether the release was only waiting for a check
      */
     public record Counted(PortCall call, String phase, boolean waiting) {
-        /** Whether it keeps a lease. */
+        /** Whether the call accesses a Lease. */
         public boolean lease() {
             return call.kind().equals(Kind.LEASE);
         }
 
-        /** Whether it keeps the record. */
+        /** Whether the call accesses the release record. */
         public boolean record() {
             return call.kind().equals(Kind.CONFIG_MAP);
         }
 
-        /** Whether it changes what runs: Deployments, ReplicaSets, autoscalers. */
+        /** Whether the call modifies a workload: a Deployment, ReplicaSet or autoscaler. */
         public boolean change() {
             return call.write() && !lease() && !record();
         }
     }
 
-    /** Calls as {@code verb kind}, with how often they were made. */
+    /** Counts calls by {@code verb kind}. */
     public static Map<String, Integer> byKind(Stream<Counted> calls) {
         Map<String, Integer> counts = new TreeMap<>();
         calls.forEach(each ->
@@ -77,11 +77,9 @@ public record ApiCallCount(List<Counted> calls, Duration waited) {
     }
 
     /**
-     * Releases an app of ten pods.
+     * Releases an app with ten pods.
      *
-     * @param clusters how many
-     * @param spec the release in these clusters
-     * @param check how long each check takes
+     * @param check the duration of each check
      */
     public static ApiCallCount measure(FleetSpec clusters, ReleaseSpec spec, Duration check) {
         VirtualTime time = new VirtualTime();
@@ -94,7 +92,7 @@ public record ApiCallCount(List<Counted> calls, Duration waited) {
         return new Run(simulation, time, check).release(spec);
     }
 
-    /** One release. */
+    /** Runs one release and records its calls. */
     private static final class Run implements ReleaseHooks {
         private final VirtualTime time;
         private final Duration check;
@@ -126,7 +124,7 @@ public record ApiCallCount(List<Counted> calls, Duration waited) {
             return new ApiCallCount(counted, check.multipliedBy(checks));
         }
 
-        /** Takes the calls in that were made since the last time. */
+        /** Records the calls made since the previous invocation. */
         private void count() {
             List<PortCall> all = life.calls();
             for (PortCall call : all.subList(counted.size(), all.size())) {

@@ -18,8 +18,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The fewest writes that move an app's pods to a second Deployment in batches: what Kubernetes itself needs for that.
- * It checks nothing, locks nothing, reads nothing again and hands nothing over, so it is only for measuring.
+ * A benchmark baseline that moves an app's pods to a second Deployment in batches, with the fewest writes that
+ * Kubernetes needs. It has no checks, locks, rereads or hand-over.
  */
 final class BareBatches implements WatchListener<Deployment> {
     private final Cluster cluster;
@@ -29,7 +29,7 @@ final class BareBatches implements WatchListener<Deployment> {
     private final Queue<Integer> targets;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
 
-    /** @param targets new pods after each batch; the last is the number of the app's pods */
+    /** @param targets the number of new pods after each batch; the last entry is the app's total */
     BareBatches(Cluster cluster, String namespace, String app, List<Integer> targets) {
         this.cluster = cluster;
         this.namespace = namespace;
@@ -45,7 +45,7 @@ final class BareBatches implements WatchListener<Deployment> {
         return cluster.create(Kind.DEPLOYMENT, second, WriteOptions.FOR_REAL);
     }
 
-    /** Carries out the other batches; completes when the app's own Deployment has no pods. */
+    /** Runs the remaining batches. The future completes when the original Deployment has no pods. */
     CompletableFuture<Void> follow(Deployment second) {
         Watch watch = cluster.watch(
                 Kind.DEPLOYMENT,

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
- * Deployments that exist only to be measured. Their pods count as available two seconds after they are ready, and all
- * of them may start at once.
+ * Manages the Deployments used in benchmarks. Their pods become available two seconds after they are ready, and may all
+ * start at once.
  */
 final class BenchApps {
     static final String LABEL = "grey-bench";
@@ -29,7 +29,7 @@ final class BenchApps {
     private final String namespace;
     private final String image;
 
-    /** @param image what they run at first */
+    /** @param image the initial image */
     BenchApps(BenchGround ground, String namespace, String image) {
         this.ground = ground;
         this.namespace = namespace;
@@ -49,7 +49,9 @@ final class BenchApps {
         return names;
     }
 
-    /** Gives all of them another image at once, as {@code kubectl set image} does, and waits until it rolled out. */
+    /**
+     * Updates the image of all apps at once, like {@code kubectl set image}, and waits for the rollouts to complete.
+     */
     void roll(Cluster cluster, List<String> names, String newImage) {
         all(names.stream().map(name -> rolled(cluster, name, newImage)).toList());
     }
@@ -79,7 +81,7 @@ final class BenchApps {
                 .thenCompose(done -> settled(name));
     }
 
-    /** Completes when all pods are of the newest template and available, and none is left of an older one. */
+    /** Completes when all pods have the newest template and are available, and no old pods remain. */
     private CompletableFuture<Void> settled(String name) {
         CompletableFuture<Void> end = new CompletableFuture<>();
         look(name, end);
@@ -106,7 +108,7 @@ final class BenchApps {
         ground.await(Futures.all(calls));
     }
 
-    /** One such app. */
+    /** Builds the Deployment of a benchmark app. */
     static Deployment deployment(String namespace, String name, String image, int pods) {
         Map<String, String> labels = Map.of(LABEL, name);
         return new DeploymentBuilder()

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code grey bench calls}: what one release asks of the API servers. */
+/** {@code grey bench calls}: counts the API server calls of one release. */
 @Command(
         name = "calls",
         mixinStandardHelpOptions = true,

@@ -5,13 +5,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code grey bench}: measures what this program promises of itself. Each measure is a subcommand. */
+/** {@code grey bench}: benchmarks that verify the tool's performance claims. Each benchmark is a subcommand. */
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
         description = "Measures, on simulated clusters and registries, what a release costs.",
         synopsisSubcommandLabel = "COMMAND",
-        // a new measure is added here, one a line
+        // Add new benchmarks here, one per line.
         subcommands = {
             BenchCallsCommand.class,
             BenchDrainCommand.class,

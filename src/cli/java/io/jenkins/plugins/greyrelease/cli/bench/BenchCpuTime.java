@@ -9,28 +9,28 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * CPU time of this process by who used it, told by the names of the threads. What threads used that have ended counts
- * as {@link Part#RUNTIME}, so that it is to be asked before they do.
+ * The CPU time of this process, attributed to components by thread name. Time used by terminated threads counts as
+ * {@link Part#RUNTIME}, so take the measurement before the threads exit.
  */
 final class BenchCpuTime {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final OperatingSystemMXBean PROCESS =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 
-    /** Of the process, in nanoseconds. */
+    /** The total for the process, in nanoseconds. */
     private final long all;
 
     private final Map<Long, Used> threads;
 
     private record Used(Part part, long nanos) {}
 
-    /** Who uses CPU time. */
+    /** A component that uses CPU time. */
     enum Part {
-        /** Reads blobs, checks and writes them: the engine's threads and those of Java's HTTP client. */
+        /** The engine and Java HTTP client threads, which read, verify and write blobs. */
         COPIER,
-        /** Registries in this process. */
+        /** The fake registries in this process. */
         STAND_INS,
-        /** Collects garbage, compiles, and whatever else. */
+        /** Garbage collection, JIT compilation and everything else. */
         RUNTIME;
 
         private static Part of(String thread) {
@@ -46,7 +46,7 @@ final class BenchCpuTime {
         this.threads = threads;
     }
 
-    /** Since the process began. */
+    /** Returns the CPU time used since the process started. */
     static BenchCpuTime now() {
         long all = PROCESS.getProcessCpuTime();
         Map<Long, Used> threads = new HashMap<>();
@@ -59,7 +59,7 @@ final class BenchCpuTime {
         return new BenchCpuTime(all, threads);
     }
 
-    /** What was used since then. */
+    /** Returns the CPU time used since an earlier measurement. */
     BenchCpuTime since(BenchCpuTime before) {
         Map<Long, Used> more = new HashMap<>(threads);
         before.threads.forEach((thread, then) ->
@@ -67,7 +67,6 @@ final class BenchCpuTime {
         return new BenchCpuTime(all - before.all, more);
     }
 
-    /** What somebody used. */
     Duration of(Part part) {
         if (part == Part.RUNTIME) {
             return Duration.ofNanos(all).minus(of(Part.COPIER)).minus(of(Part.STAND_INS));
@@ -78,7 +77,6 @@ final class BenchCpuTime {
                 .sum());
     }
 
-    /** What the calling thread has used. */
     static Duration ofThisThread() {
         return Duration.ofNanos(THREADS.getCurrentThreadCpuTime());
     }

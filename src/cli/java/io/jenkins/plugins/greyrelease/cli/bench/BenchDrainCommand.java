@@ -12,7 +12,7 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code grey bench drain}: how near the rounds of a drain come to the fewest there can be. */
+/** {@code grey bench drain}: compares the number of rounds in a drain plan with the lower bound. */
 @Command(
         name = "drain",
         mixinStandardHelpOptions = true,

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What was measured in several runs, as a table: each cell has the median, and the lowest and highest figure. */
+/** A table of measurements from several runs. Each cell shows the median, minimum and maximum. */
 final class BenchFigures {
     private final List<String> columns;
     private final Map<Row, Map<String, List<Double>>> rows = new LinkedHashMap<>();
 
-    /** How figures are written. */
+    /** The number format of a measurement. */
     enum Unit {
         SECONDS("%.2f", " s"),
         RATIO("%.2f", ""),
@@ -33,7 +33,7 @@ final class BenchFigures {
 
     private record Row(String cluster, String measured, Unit unit) {}
 
-    /** Takes the figures of one column in one cluster. */
+    /** Collects the measurements of one column in one cluster. */
     final class Column {
         private final String cluster;
         private final String name;
@@ -70,7 +70,7 @@ final class BenchFigures {
         return new Column(cluster, name);
     }
 
-    /** The head, then the rows in the order of their first figures. */
+    /** Returns the header, followed by the rows in insertion order. */
     List<List<String>> table() {
         List<List<String>> table = new ArrayList<>();
         table.add(line("cluster", "measured", columns));

@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
             "  grey bench fleet --apps 100 --hours 24"
         })
 final class BenchFleetCommand extends BaseCommand {
-    /** Of the releases that wait, each hour. */
+    /** One in this many waiting releases is approved each hour. */
     private static final int APPROVED = 25;
 
     private static final String NONE = "";
@@ -114,7 +114,9 @@ final class BenchFleetCommand extends BaseCommand {
         return ExitCodes.OK;
     }
 
-    /** Clusters of each wave, or pods of each batch: as a plan counts the pods of one cluster. */
+    /**
+     * Computes the clusters per wave or the pods per batch, in the same way as a plan divides the pods of one cluster.
+     */
     private List<Integer> sizes(String option, String given, int total) {
         try {
             List<BatchSize> sizes =

@@ -18,21 +18,20 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Where and in which time something is measured.
+ * The environment of a benchmark: its clusters and its clock.
  *
- * @param fleet the clusters
- * @param waits lets time pass until an answer is there
+ * @param waits advances time until a future completes
  */
 record BenchGround(Fleet fleet, Scheduler scheduler, Ids ids, Waits waits) {
     private static final Duration LONGEST = Duration.ofDays(2);
 
-    /** Lets time pass. */
+    /** Advances real or virtual time until a future completes. */
     interface Waits {
-        /** @throws IllegalStateException if the answer does not come */
+        /** @throws IllegalStateException if the future does not complete in time */
         void until(CompletableFuture<?> answer);
     }
 
-    /** Simulated clusters without apps, in virtual time. */
+    /** Creates empty simulated clusters in virtual time. */
     static BenchGround simulated(List<String> names) {
         VirtualTime time = new VirtualTime();
         StandaloneClusters clusters = new StandaloneClusters(
@@ -49,7 +48,7 @@ record BenchGround(Fleet fleet, Scheduler scheduler, Ids ids, Waits waits) {
         return answer.join();
     }
 
-    /** Lets time pass until all have ended; one that has not released its app was measured in vain. */
+    /** Waits for all releases to end, and throws if any was unsuccessful, because its measurement would be invalid. */
     void awaitReleased(List<Release> all) {
         for (Release each : all) {
             ReleaseResult result = await(each.result());

@@ -20,7 +20,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code grey bench hpa}: one load, and what three autoscalers make of it. */
+/** {@code grey bench hpa}: compares three autoscalers under the same load. */
 @Command(
         name = "hpa",
         mixinStandardHelpOptions = true,
@@ -101,7 +101,8 @@ final class BenchHpaCommand extends BaseCommand {
     }
 
     /**
-     * Quiet, a rise to twice as much, a flood of five times, back, three short dips, and a fall below the beginning.
+     * The default load: steady, a ramp to 2x, a temporary spike to 5x, three short dips, and a decline below the
+     * initial level.
      */
     static LoadTrace builtIn() {
         double[][] points = {

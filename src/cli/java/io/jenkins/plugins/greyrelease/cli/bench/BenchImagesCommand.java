@@ -17,7 +17,7 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code grey bench images}: what copying an image to every data centre costs. */
+/** {@code grey bench images}: measures the cost of copying an image to every data centre. */
 @Command(
         name = "images",
         mixinStandardHelpOptions = true,

@@ -13,7 +13,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code grey bench release}: how much longer a release takes than its pods, beside a plain rolling update. */
+/**
+ * {@code grey bench release}: measures a release's overhead beyond pod startup time, compared with a plain rolling
+ * update.
+ */
 @Command(
         name = "release",
         mixinStandardHelpOptions = true,
@@ -83,7 +86,7 @@ final class BenchReleaseCommand extends BaseCommand {
         return ExitCodes.OK;
     }
 
-    /** Commands need a cluster behind HTTP, and the machine's own time. */
+    /** The CLI benchmarks need a cluster that is served over HTTP and runs in real time. */
     private void served() throws IOException {
         try (LoopbackClusters loopback =
                 new LoopbackClusters(List.of(SIMULATED), List.of(), 1, failure -> err().println(
@@ -104,7 +107,7 @@ final class BenchReleaseCommand extends BaseCommand {
         try (LiveSession session = LiveSession.open(clusters, err())) {
             BenchGround ground = live(session);
             String name = ground.cluster().name();
-            // not measured: the first releases of a process compile its code, which a Jenkins has done long ago
+            // An unmeasured warm-up for the JIT compiler, which a long-running Jenkins would not need.
             ReleaseBench warming = new ReleaseBench(ground, setting());
             warming.releases(Math.min(Math.max(apps, 1), 10), 4);
             warming.release(pods);
@@ -115,7 +118,7 @@ final class BenchReleaseCommand extends BaseCommand {
         }
     }
 
-    /** Options by themselves. */
+    /** Allows the fleet options to be parsed on their own. */
     static final class Where {
         @Mixin
         private FleetOptions clusters;

@@ -14,9 +14,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Measures {@code grey run} as people start it: a process of its own for each release. */
+/** Measures {@code grey run} as users run it, with a new process for each release. */
 final class CommandBench {
-    /** POSIX: the second line of {@code times} is what the children of the shell have used. */
+    /** In POSIX, the second line printed by {@code times} is the CPU time of the shell's children. */
     private static final String TIMED = "\"$@\"; code=$?; times; exit $code";
 
     private static final Pattern USED = Pattern.compile("(\\d+)m([\\d.]+)s");
@@ -28,19 +28,19 @@ final class CommandBench {
     private final List<String> where;
 
     /**
-     * What a command needs.
+     * The cost of one command.
      *
-     * @param first from its start to the first new pod
-     * @param firstCpu processor time until then
-     * @param cpu processor time in all, that of its checks included
+     * @param first the time from its start to the first new pod
+     * @param firstCpu the CPU time until that pod
+     * @param cpu the total CPU time, including checks
      */
     record Cost(Duration first, Duration firstCpu, Duration cpu) {}
 
     /**
-     * Of one cluster.
+     * Creates a benchmark for one cluster.
      *
-     * @param main the class that Java starts
-     * @param where the options that name the cluster
+     * @param main the main class
+     * @param where the options that select the cluster
      */
     CommandBench(BenchGround ground, ReleaseBench.Setting setting, String main, List<String> where) {
         this.ground = ground;
@@ -50,7 +50,7 @@ final class CommandBench {
         this.where = where;
     }
 
-    /** One release. */
+    /** Measures one release. */
     Cost release(int pods) {
         List<String> names = apps.create(1, pods);
         try (PodStarts starts = watch(names.get(0))) {
@@ -64,7 +64,9 @@ final class CommandBench {
         }
     }
 
-    /** Processor time of a command that only reads one app: what the start of Java and of the client costs. */
+    /**
+     * Returns the CPU time of a command that only reads one app, which is the startup cost of the JVM and the client.
+     */
     Duration reading() {
         List<String> names = apps.create(1, 1);
         try {
@@ -74,7 +76,7 @@ final class CommandBench {
         }
     }
 
-    /** Kills a command while it checks its first batch; from the start of the next one to the next pod. */
+    /** Kills a command during its first check, and returns the time from the restart to the next new pod. */
     Duration afterCrash(int pods) {
         List<String> names = apps.create(1, pods);
         try {
@@ -125,7 +127,7 @@ final class CommandBench {
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(each -> !each.startsWith("-XX:ArchiveClassesAtExit"))
                 .forEach(command::add);
-        // as the script grey starts a release
+        // The same JVM options that the grey script uses for a release.
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dsun.reflect.inflationThreshold=2147483647"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main));
         command.addAll(words);
@@ -150,7 +152,7 @@ final class CommandBench {
         }
     }
 
-    /** So far, by the processes that the shell has started. */
+    /** Returns the CPU time used so far by the shell's descendants. */
     private static Duration used(Process shell) {
         return shell.descendants()
                 .flatMap(each -> each.info().totalCpuDuration().stream())

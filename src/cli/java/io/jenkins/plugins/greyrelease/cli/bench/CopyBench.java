@@ -41,7 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** One image, one registry that has it, five that get it in two tiers, all on this machine's loopback. */
+/** Benchmarks copying one image from a source registry to five others in two tiers, all on loopback. */
 final class CopyBench implements AutoCloseable {
     static final List<String> DESTINATIONS = List.of("prod", "gd9", "bj1", "sh2", "hk1");
 
@@ -62,31 +62,31 @@ final class CopyBench implements AutoCloseable {
     private final HttpClient transport = LiveClients.of(HttpClient.newBuilder(), Optional.empty());
 
     /**
-     * What went over one link.
+     * The traffic over one link.
      *
-     * @param bytes of blobs that arrived at the destination
-     * @param once how many blobs were read once and written once
+     * @param bytes the blob bytes received by the destination
+     * @param once the number of blobs that were read and written exactly once
      */
     record LinkCount(Link link, long bytes, int once, Duration took) {}
 
-    /** All links, once. */
+    /** One copy over all links. */
     record Round(List<LinkCount> links, Duration took, BenchCpuTime cpu) {
-        /** Of blobs that arrived. */
+        /** Returns the total blob bytes received. */
         long bytes() {
             return links.stream().mapToLong(LinkCount::bytes).sum();
         }
     }
 
-    /** What something cost by the clock, and of the cores. */
+    /** The wall-clock time and CPU time of an operation. */
     record Spent(Duration took, Duration cpu) {}
 
-    /** @throws IOException if no ports can be had */
+    /** @throws IOException if no port can be bound */
     CopyBench(Scheduler scheduler, int megabytes, int layers) throws IOException {
         this.scheduler = scheduler;
         this.net = new SimulatedNetwork(scheduler);
         this.served = new ServedRegistries(net);
         int[] sizes = new int[layers];
-        // two platforms
+        // The size is split over two platforms.
         Arrays.fill(sizes, megabytes * 500_000 / layers);
         image = SampleImage.index("bench", List.of("amd64", "arm64"), sizes);
         int part = Math.min(WARM, megabytes * 250_000);
@@ -107,12 +107,12 @@ final class CopyBench implements AutoCloseable {
         return image.blobs().size();
     }
 
-    /** Copies to all, as often as it is called; fails as the first link that failed. */
+    /** Copies the image to all destinations, and throws if any link fails. May be called repeatedly. */
     Round copy(int parallel) {
         return copy(parallel, task(REPOSITORY, image.digest()));
     }
 
-    /** Has this Java runtime compile what is measured next. */
+    /** Warms up the JIT compiler for the measured code. */
     void warmUp(int parallel) {
         copy(parallel, task(WARM_REPOSITORY, warm.digest()));
     }
@@ -147,7 +147,7 @@ final class CopyBench implements AutoCloseable {
                 .copy(task, progress -> {});
     }
 
-    /** Each link has clients of its own, so that the registries count it by itself. */
+    /** Each link has its own clients, so that the registries can count its traffic separately. */
     private Registry client(Link link, String name) {
         StandInRegistry registry = net.named(name).orElseThrow();
         HttpClient named = new Named(transport, named(link));
@@ -172,7 +172,7 @@ final class CopyBench implements AutoCloseable {
         return new LinkCount(link, written.up(), once, took);
     }
 
-    /** What the same amount costs over a plain connection, from one thread to another. */
+    /** Measures sending the same number of bytes between two threads over a plain socket. */
     Spent raw(long bytes) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket sender = new Socket(server.getInetAddress(), server.getLocalPort());
@@ -197,7 +197,7 @@ final class CopyBench implements AutoCloseable {
         }
     }
 
-    /** What hashing the same amount costs, as it is done once on its way. */
+    /** Measures hashing the same number of bytes, which a copy does once. */
     Spent hash(long bytes) {
         Duration begun = scheduler.elapsed();
         Duration used = BenchCpuTime.ofThisThread();
@@ -228,7 +228,7 @@ final class CopyBench implements AutoCloseable {
         served.close();
     }
 
-    /** The JDK's client under a name. */
+    /** Wraps the JDK client to set a {@code User-Agent}. */
     private static final class Named extends AsyncClient {
         private final HttpClient client;
         private final String name;

@@ -30,10 +30,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Simulated clusters full of apps, and a process that releases them, in virtual time. The process can die; the next one
- * has proof of that, as on one machine.
+ * Simulated clusters with many apps, and a process that releases them in virtual time. The process can be killed, and
+ * its successor can prove that it is dead, as on a single machine.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Use only from the simulation thread.
  */
 final class FleetBench {
     static final String NAMESPACE = "default";
@@ -52,10 +52,10 @@ final class FleetBench {
     private long calls;
     private int mostWatches;
 
-    /** Which clusters have how many apps, each with how many pods. */
+    /** The number of clusters, apps per cluster and pods per app. */
     record Size(int clusters, int appsInEach, int pods) {
 
-        /** Twice the pods have room, since a release may double them. */
+        /** Provides capacity for twice the pods, because a release may double them. */
         private List<ClusterSpec> specs() {
             int nodes = 1 + 2 * appsInEach * pods / PODS_OF_NODE;
             ClusterSpec.Simulate machines = new ClusterSpec.Simulate(nodes, 1, "64", "256Gi");
@@ -90,7 +90,6 @@ final class FleetBench {
         return "app-" + app;
     }
 
-    /** The names of the clusters. */
     List<String> clusters() {
         return fleet.clusters().stream().map(SimulatedCluster::name).toList();
     }
@@ -99,19 +98,19 @@ final class FleetBench {
         return time;
     }
 
-    /** How often processes have asked a cluster for something. */
+    /** Returns the number of API calls made by all processes. */
     long calls() {
         return calls;
     }
 
-    /** The most watches that were open at once; each holds a thread where the clusters are real. */
+    /** Returns the peak number of open watches. With real clusters, each watch holds a thread. */
     int mostWatches() {
         return mostWatches;
     }
 
     /**
-     * Megabytes that this process uses after a garbage collection. API servers forget the changes that watches have
-     * heard every five minutes; here they do so before this looks.
+     * Returns the heap usage in megabytes after a garbage collection. Compacts the watch history first, as real API
+     * servers do every five minutes.
      */
     long memory() {
         fleet.clusters().forEach(cluster -> cluster.server().compact());
@@ -119,7 +118,7 @@ final class FleetBench {
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20;
     }
 
-    /** The process dies, and another one starts. */
+    /** Kills the process and starts a new process. */
     void restartProcess() {
         process.die();
         startProcess();
@@ -136,7 +135,7 @@ final class FleetBench {
                 .provenBy(new Proof("process-" + ++started));
     }
 
-    /** Only one process lives at a time. */
+    /** Only one process is alive at a time. */
     private record Proof(String mark) implements ProcessProof {
         @Override
         public boolean ended(String other) {
@@ -145,10 +144,10 @@ final class FleetBench {
     }
 
     /**
-     * Begins a release.
+     * Starts a release.
      *
-     * @param batches such as {@code 1,rest}, in each cluster
-     * @param atOnce clusters
+     * @param batches the batch sizes in each cluster, such as {@code 1,rest}
+     * @param atOnce the number of clusters to release in parallel
      */
     CompletableFuture<Void> release(String app, List<String> clusters, String batches, int atOnce, ReleaseHooks hooks) {
         ReleaseSpec spec = CanaryBatchArgs.from(Map.of(
@@ -162,20 +161,20 @@ final class FleetBench {
         });
     }
 
-    /** Lets time pass until this holds. */
+    /** Advances time until the condition holds. */
     void until(BooleanSupplier done) {
         if (!time.runUntil(done, time.elapsed().plus(LONGEST))) {
             throw new IllegalStateException("what was to be measured did not end in " + LONGEST);
         }
     }
 
-    /** Lets time pass until this has happened. */
+    /** Advances time until the future completes. */
     void until(CompletableFuture<?> done) {
         until(done::isDone);
         done.join();
     }
 
-    /** In how much time the new pods of an app in a cluster started. */
+    /** Returns the total time that an app's new pods spent starting in a cluster. */
     Duration podsOf(String cluster, String app) {
         return starts.get(cluster + "/" + app).spans().stream()
                 .map(PodStarts.Span::length)

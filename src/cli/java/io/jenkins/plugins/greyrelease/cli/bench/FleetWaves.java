@@ -9,11 +9,11 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Releases apps over all clusters in waves: a release for each wave, which works on half of its clusters at once, as a
- * Jenkinsfile does with three steps {@code canaryBatch} and {@code maxParallel}.
+ * Releases apps to all clusters in waves. Each wave is one release that updates half of its clusters at a time, like a
+ * Jenkinsfile with three {@code canaryBatch} steps and {@code maxParallel}.
  */
 final class FleetWaves {
-    /** What {@code maxParallel} takes. */
+    /** The upper limit of {@code maxParallel}. */
     private static final int MOST_AT_ONCE = 100;
 
     private final FleetBench bench;
@@ -21,8 +21,8 @@ final class FleetWaves {
     private final String batches;
 
     /**
-     * @param sizes how many clusters each wave has; together all of them
-     * @param batches in each cluster
+     * @param sizes the number of clusters in each wave; the sizes must cover all clusters
+     * @param batches the batch sizes in each cluster
      */
     FleetWaves(FleetBench bench, List<Integer> sizes, String batches) {
         this.bench = bench;
@@ -34,7 +34,7 @@ final class FleetWaves {
         }
     }
 
-    /** Releases these apps at once; until all have ended in all clusters. */
+    /** Releases these apps concurrently, and returns the time until all have finished in all clusters. */
     Duration release(List<String> apps) {
         Duration from = bench.time().elapsed();
         bench.until(Futures.all(apps.stream().map(this::release).toList()));
@@ -50,7 +50,7 @@ final class FleetWaves {
         return before;
     }
 
-    /** What the pods of a released app needed, if nothing else had taken time. */
+    /** Returns the time that the app's release would have taken if only pod startup counted. */
     Duration podsOf(String app) {
         return waves.stream()
                 .map(wave -> inTurns(
@@ -63,10 +63,10 @@ final class FleetWaves {
     }
 
     /**
-     * How long tasks take if some run at once and the next one begins when one ends.
+     * Returns the total duration of tasks that run in order with limited parallelism.
      *
-     * <p>Example: 3, 1, 1 and 2 s, two at once: the second and the third beside the first, the fourth from the second
-     * second on, 4 s.
+     * <p>Example: tasks of 3, 1, 1 and 2 s, two at a time. The second and third run alongside the first, and the fourth
+     * starts after 2 s, so the total is 4 s.
      */
     static Duration inTurns(List<Duration> tasks, int atOnce) {
         PriorityQueue<Duration> ends = new PriorityQueue<>(Collections.nCopies(atOnce, Duration.ZERO));

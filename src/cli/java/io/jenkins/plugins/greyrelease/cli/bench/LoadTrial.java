@@ -31,56 +31,56 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * One app on a simulated cluster under a load, scaled by one of several autoscalers: what {@code grey bench hpa}
- * compares. Each pod requests 100 millicores and is to use 60 % of them.
+ * Runs one app under load on a simulated cluster with one of the autoscalers that {@code grey bench hpa} compares. Each
+ * pod requests 100 millicores, with a utilization target of 60 %.
  *
- * <p>Threads: that of the caller; a trial takes its own virtual time.
+ * <p>Runs on the caller's thread. Each trial has its own virtual clock.
  */
 public final class LoadTrial {
-    /** What one pod is to use, in millicores. */
+    /** The per-pod target, in millicores. */
     public static final double TARGET = 60;
-    /** How often it is looked. */
+    /** The sampling interval. */
     public static final Duration EVERY = Duration.ofSeconds(15);
 
-    /** More of its target than this, and a pod has too much to do: both autoscalers' tolerances are within it. */
+    /** A pod is overloaded above this multiple of its target. The tolerances of both autoscalers lie within it. */
     private static final double TOO_MUCH = 1.1;
 
     private static final String NAMESPACE = "shop";
     private static final String APP = "cart";
     private static final Duration WARM_UP = Duration.ofMinutes(10);
 
-    /** Who scales. */
+    /** The autoscaler under test. */
     public enum Scaler {
-        /** An HPA without behavior: what Kubernetes does by itself. */
+        /** An HPA without {@code behavior}, which uses the Kubernetes defaults. */
         STOCK,
-        /** The HPA that {@code hpaPolicy} writes, on a cluster that knows tolerances. */
+        /** The HPA that {@code hpaPolicy} writes, on a cluster that supports configurable tolerances. */
         POLICY,
         /** {@code grey autoscale}. */
         GREY
     }
 
     /**
-     * One look.
+     * One sample.
      *
-     * @param at since the load began
-     * @param load in millicores, of all pods together
-     * @param replicas wanted
-     * @param serving pods that are available
+     * @param at the time since the load started
+     * @param load the total load of all pods, in millicores
+     * @param replicas the desired pods
+     * @param serving the available pods
      */
     public record Look(Duration at, double load, int replicas, int serving) {
 
-        /** The fewest pods that would be at their target. Example: 610 millicores need 11 pods of 60. */
+        /** Returns the minimum number of pods that meets the target. Example: 610 millicores need 11 pods of 60. */
         public int needed() {
             return (int) Math.ceil(load / TARGET - 1e-9);
         }
 
-        /** Whether pods have more than a tenth over their target to do. */
+        /** Whether the pods are more than 10 % above their target. */
         public boolean tooFew() {
             return load > TOO_MUCH * TARGET * serving;
         }
     }
 
-    /** What was seen, in order. */
+    /** The samples of a trial, in order. */
     public record Result(Scaler scaler, List<Look> looks) {
         public Result {
             looks = List.copyOf(looks);
@@ -91,12 +91,12 @@ public final class LoadTrial {
             return minutes(looks.stream().filter(Look::tooFew).count());
         }
 
-        /** Pods paid for, times minutes. */
+        /** Returns the desired pods integrated over time, as a measure of cost. */
         public double podMinutes() {
             return minutes(looks.stream().mapToLong(Look::replicas).sum());
         }
 
-        /** How often the number wanted was another than the look before. */
+        /** Returns how often the desired replicas changed between samples. */
         public int changes() {
             int changes = 0;
             for (int i = 1; i < looks.size(); i++) {
@@ -119,7 +119,7 @@ public final class LoadTrial {
         this.fleet = new SimulatedFleet(List.of(ClusterSpec.simulated("bench")), time, new SplittableRandom(seed));
     }
 
-    /** Lets the whole load pass, after ten minutes with as much as it begins with. */
+    /** Replays the whole load, after a ten-minute warm-up at the initial load. */
     public static Result run(Scaler scaler, ScalingRules rules, LoadTrace load, long seed) {
         return new LoadTrial(rules, seed).run(scaler, load, seed);
     }

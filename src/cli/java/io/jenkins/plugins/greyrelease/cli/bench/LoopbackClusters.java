@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Simulated clusters on a port of this machine, with a kubeconfig for commands that work on real ones. */
+/** Serves simulated clusters on a local port, with a kubeconfig for commands that expect real clusters. */
 public final class LoopbackClusters implements AutoCloseable {
     private static final int TOKEN_LENGTH = 32;
 
@@ -22,11 +22,12 @@ public final class LoopbackClusters implements AutoCloseable {
     private final Path kubeconfig;
 
     /**
-     * Serves them until they are closed.
+     * Serves the clusters until {@link #close} is called.
      *
-     * @param apps made up in each cluster, {@code namespace/name}: ten pods, a Service and a disruption budget
-     * @param pace simulated seconds in one of the machine's
-     * @param onError hears of mistakes in the simulation
+     * @param apps the apps to generate in each cluster, as {@code namespace/name}; each has ten pods, a Service and a
+     *     disruption budget
+     * @param pace simulated seconds per real second
+     * @param onError receives internal errors of the simulation
      */
     public LoopbackClusters(List<String> names, List<String> apps, double pace, Consumer<Throwable> onError)
             throws IOException {
@@ -40,11 +41,11 @@ public final class LoopbackClusters implements AutoCloseable {
                 live,
                 new ServedFleet.Options(0, new RandomIds().next(TOKEN_LENGTH), pace),
                 onError::accept);
-        // only its owner may read what createTempFile makes, and it holds a token
+        // The file contains a token. createTempFile makes it readable only by its owner.
         kubeconfig = Files.writeString(Files.createTempFile("grey-clusters-", ".yaml"), served.kubeconfig());
     }
 
-    /** A context for each cluster, named as it is. */
+    /** Returns a kubeconfig with one context per cluster, named after the cluster. */
     public Path kubeconfig() {
         return kubeconfig;
     }

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * When the new pods of an app were created and when they counted as available, as a watch shows it. While at least one
- * of them starts, a release can only wait: these times together are what the pods themselves need.
+ * Watches an app's new pods and records when each is created and becomes available. A release can only wait while any
+ * pod is starting, so the union of these intervals is the minimum release time.
  */
 final class PodStarts implements WatchListener<Pod>, AutoCloseable {
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -39,7 +39,7 @@ final class PodStarts implements WatchListener<Pod>, AutoCloseable {
     private Watch watch = () -> {};
     private KubeException broken;
 
-    /** A time in which pods started without a pause. */
+    /** An interval during which at least one pod was starting. */
     record Span(Duration from, Duration to) {
         Duration length() {
             return to.minus(from);
@@ -51,7 +51,7 @@ final class PodStarts implements WatchListener<Pod>, AutoCloseable {
         this.minReady = minReady;
     }
 
-    /** Begins to watch; pods that are there already do not count. */
+    /** Starts the watch. Existing pods do not count as new. */
     static CompletableFuture<PodStarts> of(Cluster cluster, String namespace, String app, Scheduler scheduler) {
         PodStarts starts = new PodStarts(scheduler, BenchApps.MIN_READY);
         var selector = Selector.of(Map.of(BenchApps.LABEL, app));
@@ -86,8 +86,8 @@ final class PodStarts implements WatchListener<Pod>, AutoCloseable {
     }
 
     /**
-     * Kubernetes notes whole seconds, so a pod that became ready at 10.9 s and has to be ready for 2 s is available at
-     * 12 s. A clock that differs from the cluster's makes this wrong by a second at most.
+     * Kubernetes records whole seconds, so a pod that became ready at 10.9 s and must be ready for 2 s is available at
+     * 12 s. Clock skew against the cluster causes an error of at most one second.
      */
     private Duration available(Instant noted) {
         Duration late = Duration.between(noted, scheduler.now());
@@ -105,20 +105,20 @@ final class PodStarts implements WatchListener<Pod>, AutoCloseable {
         noOld.completeExceptionally(cause);
     }
 
-    /** When the first new pod is created. */
+    /** Completes with the creation time of the first new pod. */
     CompletableFuture<Duration> first() {
         return first;
     }
 
-    /** When the last of the old pods is told to end. */
+    /** Completes with the time at which the last old pod started terminating. */
     CompletableFuture<Duration> noOld() {
         return noOld;
     }
 
     /**
-     * The times in which new pods started.
+     * Returns the merged intervals during which new pods were starting.
      *
-     * @throws IllegalStateException if the watch broke off, so that some may be missing
+     * @throws IllegalStateException if the watch failed, because events may be missing
      */
     synchronized List<Span> spans() {
         if (broken != null) {

@@ -10,14 +10,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * A cluster drawn from a seed, for measuring and for tests: nodes over racks, apps of 2 to 40 pods that are spread over
- * them as a scheduler would, each with a budget. The same seed draws the same cluster.
+ * Generates a cluster from a seed, for benchmarks and tests. Nodes are distributed over racks. Each app has a
+ * disruption budget and 2 to 40 pods, spread as a scheduler would spread them. The same seed gives the same cluster.
  *
- * @param nodes how many, all of them to be drained
- * @param racks how many racks they stand in, in turn
- * @param apps how many apps
- * @param percent how many of an app's pods may go at once, rounded up as a budget's {@code maxUnavailable} is
- * @param maxParallel nodes in one round at most
+ * @param nodes the number of nodes, all of which are to be drained
+ * @param racks the number of racks; nodes are assigned round-robin
+ * @param percent the percentage of an app's pods that may be evicted at once, rounded up like {@code maxUnavailable}
+ * @param maxParallel the maximum number of nodes in a round
  */
 public record RandomRoundTask(int nodes, int racks, int apps, int percent, int maxParallel) {
     private static final long GIB = 1L << 30;
@@ -25,7 +24,6 @@ public record RandomRoundTask(int nodes, int racks, int apps, int percent, int m
     private static final int FEWEST = 2;
     private static final int MOST = 40;
 
-    /** Draws it. */
     public RoundTask draw(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<RoundTask.Node> places = new ArrayList<>();
@@ -60,7 +58,10 @@ public record RandomRoundTask(int nodes, int racks, int apps, int percent, int m
         return new RoundTask(places, tenants, allowances, maxParallel);
     }
 
-    /** The emptier of two drawn nodes, one without a pod of the app if there is; -1 where no room is found. */
+    /**
+     * Returns the emptier of two random nodes, preferring nodes without a pod of the app, or -1 if no node with room is
+     * found.
+     */
     private int seat(SplittableRandom random, ResourceAmount[] free, Set<Integer> taken, ResourceAmount wants) {
         int best = -1;
         for (int tries = 0; tries < 20 && (tries < 2 || best < 0); tries++) {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Measures releases beside plain rolling updates of equal apps, by an engine in this process. */
+/** Compares releases by an in-process engine with plain rolling updates of identical apps. */
 final class ReleaseBench {
     private final BenchGround ground;
     private final Setting setting;
@@ -30,14 +30,14 @@ final class ReleaseBench {
     record Setting(String namespace, String oldImage, String newImage, String batches) {}
 
     /**
-     * How long something took.
+     * The timings of one rollout.
      *
-     * @param whole from the order to the end
-     * @param first from the order to the first new pod
+     * @param whole from the request to the end
+     * @param first from the request to the first new pod
      * @param moved from the first new pod until only new pods run
-     * @param pods how long new pods were starting
-     * @param gaps between pods that are available and the next ones
-     * @param writes by the process itself
+     * @param pods the time during which new pods were starting
+     * @param gaps the delays between pods becoming available and the next pods being created
+     * @param writes the number of writes made by the process itself
      */
     record Times(Duration whole, Duration first, Duration moved, Duration pods, List<Duration> gaps, long writes) {}
 
@@ -47,20 +47,20 @@ final class ReleaseBench {
         this.apps = new BenchApps(ground, setting.namespace(), setting.oldImage());
     }
 
-    /** One release of an app. */
+    /** Measures one release. */
     Times release(int pods) {
         ControllerProcess process = new ControllerProcess();
         return measured(pods, app -> released(process, List.of(app), setting.batches()), process);
     }
 
-    /** One rolling update of an app. */
+    /** Measures one rolling update. */
     Times rollingUpdate(int pods) {
         ControllerProcess process = new ControllerProcess();
         return measured(
                 pods, app -> apps.roll(process.cluster(ground.cluster()), List.of(app), setting.newImage()), process);
     }
 
-    /** The same batches by {@link BareBatches}. */
+    /** Measures the same batches with {@link BareBatches}. */
     Times bareWrites(int pods) {
         ControllerProcess process = new ControllerProcess();
         Cluster counted = process.cluster(ground.cluster());
@@ -89,12 +89,12 @@ final class ReleaseBench {
                 .toList();
     }
 
-    /** Many releases at once, each in one batch: until all are done. */
+    /** Returns the time until many concurrent single-batch releases have finished. */
     Duration releases(int count, int pods) {
         return many(count, pods, names -> released(new ControllerProcess(), names, "rest"));
     }
 
-    /** As many rolling updates at once. */
+    /** Returns the time until many concurrent rolling updates have finished. */
     Duration rollingUpdates(int count, int pods) {
         return many(count, pods, names -> apps.roll(ground.cluster(), names, setting.newImage()));
     }

@@ -13,10 +13,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Stand-in registries on this machine's loopback, over plain HTTP, each on a port of its own. The speed of links is not
- * rehearsed here: it is what it is.
+ * Serves fake registries over plain HTTP on loopback, each on its own port. Link speeds are not simulated.
  *
- * <p>Threads: from any. Requests are read and answered on threads of this class's own, which end with {@link #close}.
+ * <p>May be called from any thread. Requests are handled on this class's own threads, which stop on {@link #close}.
  */
 public final class ServedRegistries implements AutoCloseable {
     private final SimulatedNetwork net;
@@ -27,17 +26,16 @@ public final class ServedRegistries implements AutoCloseable {
         return thread;
     });
 
-    /** Serves nothing yet. */
     public ServedRegistries(SimulatedNetwork net) {
         this.net = net;
     }
 
     /**
-     * Adds a registry to the network and begins to serve it. {@link RegistryTraffic} counts its clients by their
+     * Adds a registry to the network and starts serving it. {@link RegistryTraffic} counts its clients by their
      * {@code User-Agent}.
      *
-     * @param name unique
-     * @throws IOException if no port can be had
+     * @param name must be unique
+     * @throws IOException if no port can be bound
      */
     public StandInRegistry add(String name) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -50,7 +48,7 @@ public final class ServedRegistries implements AutoCloseable {
         return registry;
     }
 
-    /** Ends all servers at once; the network and what it holds stay. */
+    /** Stops all servers immediately. The network and its content are kept. */
     @Override
     public void close() {
         servers.forEach(server -> server.stop(0));

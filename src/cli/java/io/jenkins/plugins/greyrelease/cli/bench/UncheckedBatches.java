@@ -5,7 +5,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseEvent;
 import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
 import java.util.concurrent.CompletableFuture;
 
-/** Each batch is good at once. */
+/** Hooks that pass every batch immediately. */
 final class UncheckedBatches implements ReleaseHooks {
     @Override
     public CompletableFuture<Verdict> check(BatchReport batch) {
@@ -14,6 +14,6 @@ final class UncheckedBatches implements ReleaseHooks {
 
     @Override
     public void event(ReleaseEvent event) {
-        // what the clusters show is measured
+        // The benchmarks observe the clusters, not the events.
     }
 }

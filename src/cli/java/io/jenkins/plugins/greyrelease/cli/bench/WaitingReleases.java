@@ -11,7 +11,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Releases of one app in one cluster each, that wait for a person after their first batch. */
+/** A set of releases that wait for approval after their first batch. Each covers one app in one cluster. */
 final class WaitingReleases {
     private static final String BATCHES = "1,rest";
 
@@ -25,7 +25,7 @@ final class WaitingReleases {
         this.clusters = bench.clusters();
     }
 
-    /** Begins releases of apps that were not released yet, until each of them waits. */
+    /** Starts releases of apps that have not been released yet, and returns when all are waiting for approval. */
     void begin(int count) {
         List<Waiting> fresh = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -36,7 +36,7 @@ final class WaitingReleases {
         untilAsked(fresh);
     }
 
-    /** Approves those that wait longest, until they have ended. */
+    /** Approves the longest-waiting releases, and returns when they have ended. */
     void approve(int count) {
         List<CompletableFuture<Void>> ends = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -47,7 +47,7 @@ final class WaitingReleases {
         bench.until(Futures.all(ends));
     }
 
-    /** The process dies, and another one goes on with all of them, until each of them waits again. */
+    /** Restarts the process, and returns the time until all releases have been resumed and are waiting again. */
     Duration restart() {
         bench.restartProcess();
         Duration from = bench.time().elapsed();
@@ -94,7 +94,7 @@ final class WaitingReleases {
 
         @Override
         public void event(ReleaseEvent event) {
-            // that it asks and ends is measured
+            // Only the approval request and the end of the release are measured.
         }
     }
 }

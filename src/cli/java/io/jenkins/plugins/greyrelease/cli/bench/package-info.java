@@ -1,2 +1,2 @@
-/** {@code grey bench}: measurements that anybody can repeat. */
+/** {@code grey bench}: reproducible benchmarks. */
 package io.jenkins.plugins.greyrelease.cli.bench;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Problems of clusters, each said once: forty clusters often have the same one. */
+/** Merges identical problems of different clusters, because dozens of clusters often have the same problem. */
 public final class AlikeProblems {
     private AlikeProblems() {}
 

@@ -21,12 +21,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What follows a batch: a command, then a question, as far as they were asked for.
+ * The check after a batch: an optional shell command, followed by an optional prompt.
  *
- * <p>Threads: each run has one of its own, a daemon, since commands and people take their time.
+ * <p>Each run uses its own daemon thread, because commands and users can take a long time.
  */
 public final class BatchCheck {
-    /** Ctrl-C reaches the command as well, and maybe before this process. */
+    /** Ctrl-C also reaches the check command, possibly before it reaches this process. */
     private final ShutdownState leaving = new ShutdownState(ShutdownState.SIGNAL);
 
     private volatile Process running;
@@ -36,7 +36,7 @@ public final class BatchCheck {
     private final TypedLines in;
     private final String person;
 
-    /** @param in where answers come from */
+    /** @param in the source of the user's answers */
     public BatchCheck(CheckOptions options, InputStream in, String person) {
         this.command = options.command();
         this.asks = options.asks();
@@ -50,33 +50,33 @@ public final class BatchCheck {
         return command != null || asks;
     }
 
-    /** Whether the log of the release has each single write. */
+    /** Whether the release log includes every write. */
     boolean verbose() {
         return verbose;
     }
 
-    /** Ends what runs: this process leaves the release alone, and no answer follows. */
+    /** Kills the running check without producing a verdict, because this process is detaching from the release. */
     void stop() {
         leaving.now();
         end(running);
     }
 
-    /** Asks at the terminal before anything has begun; blocks until somebody says yes or no. */
+    /** Prompts for confirmation before anything has started, and blocks until the user responds. */
     public boolean confirmed(String question, Consumer<String> log) throws InterruptedException {
         return answer(question, log, new CompletableFuture<>());
     }
 
     /**
-     * Cancelling the answer kills the command: nothing depends on it any more.
+     * Runs the check. Cancelling the returned future kills the command.
      *
-     * @param images what the release changes, for the question
+     * @param images the image change, shown in the prompt
      */
     public CompletableFuture<Verdict> run(
             Map<String, String> environment, String label, String images, Consumer<String> log) {
         return run(environment, label, images, log, Optional::empty);
     }
 
-    /** @param asking notes elsewhere that the question is asked */
+    /** @param asking records the pending prompt, so that other processes can see it */
     CompletableFuture<Verdict> run(
             Map<String, String> environment,
             String label,
@@ -133,7 +133,7 @@ public final class BatchCheck {
         return command == null ? new Verdict.Unchecked(person + " said yes") : new Verdict.Passed();
     }
 
-    /** No more input is a no, unless it ends because a terminal was closed. */
+    /** End of input counts as no, unless the terminal was closed. */
     private boolean answer(String question, Consumer<String> log, CompletableFuture<?> asked)
             throws InterruptedException {
         CompletableFuture<Optional<Boolean>> typed =
@@ -148,7 +148,7 @@ public final class BatchCheck {
                 return answer.get();
             }
         } catch (CancellationException e) {
-            // nobody waits for the verdict any more
+            // The verdict is no longer needed.
             return false;
         } catch (ExecutionException e) {
             why = "the answer cannot be read: " + Causes.words(e);

@@ -7,11 +7,11 @@ import io.jenkins.plugins.greyrelease.step.TaskRunner;
 import java.io.PrintWriter;
 import java.util.concurrent.CompletableFuture;
 
-/** Carries out the task of one step for a command of its own. */
+/** Runs a step's task as a standalone command. */
 public final class CommandTask {
     private CommandTask() {}
 
-    /** Runs the task. After Ctrl-C, it finishes what is in progress and starts nothing new. */
+    /** Runs the task. After Ctrl-C, work in progress is finished and nothing new is started. */
     public static StepOutcome run(LiveSession session, StepTask task, PrintWriter log) {
         LiveHost host =
                 new LiveHost(
@@ -21,7 +21,7 @@ public final class CommandTask {
                         },
                         new BatchCheck(new CheckOptions(), System.in, session.person()),
                         log) {
-                    /** Without the time, so that others can read the output of a command. */
+                    /** Omits timestamps, so that other programs can parse the output. */
                     @Override
                     public void log(String line) {
                         synchronized (log) {

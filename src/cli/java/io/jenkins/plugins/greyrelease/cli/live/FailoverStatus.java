@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The open moves of failovers, for {@code grey status}. */
+/** The open failover moves, formatted for {@code grey status}. */
 public final class FailoverStatus {
 
     private final List<OpenMove> moves;
 
-    /** Moves that one command continues or returns. */
+    /** Moves that a single command can finish or fail back. */
     private record Group(String home, String host, OpenMove.State state, boolean lacksPods) {}
 
     /**
@@ -38,12 +38,12 @@ public final class FailoverStatus {
         this.moves = OpenMove.of(reachable, unreachable);
     }
 
-    /** Whether a move or a return is in progress, or has to be run again. */
+    /** Whether a failover or failback is in progress, or must be run again. */
     public boolean isUnfinished() {
         return moves.stream().anyMatch(OpenMove::isUnfinished);
     }
 
-    /** @param options the options that select the fleet, for the commands that the lines suggest */
+    /** @param options the options that select the fleet, for the suggested commands */
     public List<String> lines(List<String> options) {
         Map<Group, List<OpenMove>> groups = moves.stream()
                 .collect(Collectors.groupingBy(

@@ -3,13 +3,13 @@ package io.jenkins.plugins.greyrelease.cli.live;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Images in as few characters as tell them apart. */
+/** Shortens image names as far as they remain distinguishable. */
 public final class ImageNames {
     private static final int DIGITS = 8;
 
     private ImageNames() {}
 
-    /** {@code cart:1.9 -> cart:2.0}; whole names where the short ones are the same. */
+    /** Formats a change as {@code cart:1.9 -> cart:2.0}. Uses full names if the short names are equal. */
     public static String change(List<String> from, List<String> to) {
         List<String> before = from.stream().filter(each -> !to.contains(each)).toList();
         List<String> after = to.stream().filter(each -> !from.contains(each)).toList();
@@ -23,16 +23,16 @@ public final class ImageNames {
     }
 
     /**
-     * As {@link #change(List, List)}, with configuration.
+     * Like {@link #change(List, List)}, but includes a configuration change.
      *
-     * @param config name of the new ConfigMap; empty: it stays
+     * @param config the name of the new ConfigMap; empty if unchanged
      */
     public static String change(List<String> from, List<String> to, String config) {
         boolean same = from.containsAll(to) && to.containsAll(from);
         return config.isEmpty() ? change(from, to) : (same ? shown(to) : change(from, to)) + ", " + config;
     }
 
-    /** {@code cart:1.9, agent:7}. */
+    /** Returns short names such as {@code cart:1.9, agent:7}. */
     public static String shown(List<String> images) {
         return images.stream().map(ImageNames::shown).collect(Collectors.joining(", "));
     }

@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** The surroundings of a release that a person runs from the command line. */
+/** The step environment for a release that is run from the command line. */
 public class LiveHost implements StepEnvironment {
     private static final Ids IDS = new RandomIds();
 
@@ -45,7 +45,7 @@ public class LiveHost implements StepEnvironment {
     private Consumer<ReleaseEvent> listener = event -> {};
     private volatile Release release;
 
-    /** @param releases starts the release, or goes on with it */
+    /** @param releases starts or resumes the release */
     public LiveHost(LiveSession session, Releases releases, BatchCheck check, PrintWriter out) {
         this.session = session;
         this.releases = releases;
@@ -54,18 +54,18 @@ public class LiveHost implements StepEnvironment {
         this.lines = new ReleaseLines(session.scheduler(), (at, line) -> ReleaseLines.print(out, at, line));
     }
 
-    /** Ends what follows a batch, without an answer. */
+    /** Stops the running check without a verdict. */
     void stop() {
         check.stop();
         lines.flush();
     }
 
-    /** Hears of events as well. */
+    /** Sets a listener for release events. */
     public void listen(Consumer<ReleaseEvent> hears) {
         listener = hears;
     }
 
-    /** Whether the log has each single write. */
+    /** Whether the log includes every write. */
     boolean verbose() {
         return check.verbose();
     }

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The log with one line for each app and cluster below it, which is drawn again when its pods change. */
+/** Shows the log with a progress bar below it for each app and cluster. The bars are redrawn when pods change. */
 public final class LiveProgress implements RehearsalProgress {
     private static final int WIDTH = 30;
-    /** Kinds whose words say more than their title. */
+    /** The kinds of mark whose text is more informative than their title. */
     private static final Set<Mark.Kind> NAMED = EnumSet.of(Mark.Kind.BATCH, Mark.Kind.NOTE);
 
     private static final int MOST_LINES = 20;
@@ -53,7 +53,7 @@ public final class LiveProgress implements RehearsalProgress {
         above(() -> {});
     }
 
-    /** Leaves the lines as they are. */
+    /** Leaves the current progress bars on the screen. */
     public void end() {
         drawn = 0;
     }
@@ -74,8 +74,8 @@ public final class LiveProgress implements RehearsalProgress {
     }
 
     /**
-     * {@code gd9-a cart  ####++======  4 new  6 old  of 10  Batch 2 of 3}: new and serving, not serving, old and
-     * serving.
+     * Formats a line such as {@code gd9-a cart ####++====== 4 new 6 old of 10 Batch 2 of 3}, where {@code #} is new and
+     * ready, {@code +} is not ready, and {@code =} is old and ready.
      */
     static String line(PodSample sample, String doing) {
         int most = Math.max(1, Math.max(sample.pods(), sample.desired()));

@@ -38,7 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Takes down what happens on real clusters, and writes the report that rehearsals have. Thread-safe. */
+/** Records a run on real clusters and writes the same report as a rehearsal. Thread-safe. */
 public final class LiveReport {
     private final Path file;
     private final Scheduler time;
@@ -48,11 +48,10 @@ public final class LiveReport {
     private final List<Recorded> releases = new ArrayList<>();
 
     /**
-     * Takes the time from now on.
+     * Times in the report are relative to this call.
      *
-     * @param file where it is written
-     * @param title what runs
-     * @param err hears where it is
+     * @param title the name of the app or Jenkinsfile
+     * @param err receives the location of the report
      */
     public LiveReport(Path file, String title, Scheduler time, PrintWriter err) {
         this.file = file;
@@ -62,7 +61,7 @@ public final class LiveReport {
         this.err = err;
     }
 
-    /** The same engine; what its releases do is taken down if somebody wants a report. */
+    /** Wraps the engine to record its releases, if a report was requested. */
     public static Releases over(Releases engine, Optional<LiveReport> wanted) {
         return wanted.map(report -> report.watching(engine)).orElse(engine);
     }
@@ -79,29 +78,27 @@ public final class LiveReport {
         };
     }
 
-    /** A step of a Jenkinsfile begins. Its arguments may hold a secret, so only stages and blocks keep their label. */
+    /** Records the start of a Jenkinsfile step. Its arguments may contain a secret, so only stages keep their label. */
     public synchronized void stepStarted(String id, String parentId, String name, String label, Position position) {
         boolean stage = name.equals("stage");
         trace.stepStarted(StepSpan.begun(id, parentId, name, stage ? label : "", at(), position));
     }
 
-    /** A step of a Jenkinsfile has ended. */
     public synchronized void stepEnded(String id, StepStatus status) {
         trace.stepEnded(id, at(), StepSpan.Status.of(status));
     }
 
-    /** Takes down how an approval stands. */
+    /** Records the current state of an approval. */
     public synchronized void approval(Approval approval) {
         trace.approval(approval);
     }
 
     /**
-     * Writes the report of all that happened until now; to be called once. A report that cannot be written changes
-     * nothing about the run.
+     * Writes the report. Call it only once. A failure to write the report does not affect the run.
      *
-     * @param result as Jenkins names it
-     * @param failure why it is no success; empty if it is one
-     * @param refused whether it was refused, with nothing changed anywhere
+     * @param result the Jenkins build result
+     * @param failure the reason for the failure; empty on success
+     * @param refused whether the run was rejected before it changed anything
      */
     public void write(String result, String failure, boolean refused) {
         try {
@@ -143,7 +140,7 @@ public final class LiveReport {
         trace.check(new CheckRun(at(), clusters, batch.batch(), batch.batches(), verdict.good(), checked, 0));
     }
 
-    /** One release and what was seen of it. */
+    /** One release and its recorded data. */
     private final class Recorded {
         private final ReleaseSpec spec;
         private final TimelineRecorder timeline = new TimelineRecorder(time, start);
@@ -174,7 +171,7 @@ public final class LiveReport {
             });
         }
 
-        /** The app's name, with its namespace where another namespace has one of that name. */
+        /** Returns the app's name, qualified with its namespace if the name is ambiguous. */
         private String title() {
             boolean alone = releases.stream()
                     .filter(each -> each.spec.app().equals(spec.app()))
@@ -188,7 +185,7 @@ public final class LiveReport {
                     .map(sample -> sample.of(title()));
         }
 
-        /** Nothing is known of a release that never gave an answer. */
+        /** Records no outcomes for a release that has no result. */
         void outcomes(Duration now) {
             ReleaseResult result = release.result().getNow(null);
             if (result != null) {

@@ -39,8 +39,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Real clusters, real time, and the engine over them, for as long as one command runs. Ctrl-C interrupts the thread
- * that opened it, see {@link CtrlC}.
+ * The connections to real clusters, the real-time scheduler and the release engine for one command. Ctrl-C interrupts
+ * the thread that opened the session, see {@link CtrlC}.
  */
 public final class LiveSession implements AutoCloseable {
     private static final int LAST_WORDS_SECONDS = 10;
@@ -62,9 +62,9 @@ public final class LiveSession implements AutoCloseable {
     }
 
     /**
-     * Opens what the options name; nothing is asked of a cluster yet.
+     * Opens a session for the selected clusters without sending any request.
      *
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong with them
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing every invalid option
      */
     public static LiveSession open(FleetOptions options, PrintWriter err) throws IOException {
         FleetSpec spec = options.spec();
@@ -92,22 +92,21 @@ public final class LiveSession implements AutoCloseable {
         return connections.fleet();
     }
 
-    /** What this command does; another one is another run. */
+    /** Identifies this invocation. Each command is a separate run. */
     public RunRef run() {
         return run;
     }
 
-    /** The other systems of the fleet. */
+    /** Returns the fleet's external services. */
     public ExternalServices services() {
         return connections.services();
     }
 
-    /** Who hears what happens. */
     public RunNotifier news() {
         return news;
     }
 
-    /** The run has ended: its tickets get a while to hear of it, and what they did not is said. */
+    /** Reports the end of the run to its tickets, waits briefly, and prints the updates that were not delivered. */
     public void ended(boolean success, String how) {
         if (!waited(news.ended(run.id(), success, how))) {
             news.untold()
@@ -117,7 +116,7 @@ public final class LiveSession implements AutoCloseable {
         }
     }
 
-    /** @return whether it came to its end */
+    /** @return whether the future completed within the timeout */
     private static boolean waited(CompletableFuture<?> what) {
         try {
             what.get(LAST_WORDS_SECONDS, TimeUnit.SECONDS);
@@ -132,7 +131,6 @@ public final class LiveSession implements AutoCloseable {
         }
     }
 
-    /** The registries of the fleet. */
     public Registries registries() {
         return connections.registries();
     }
@@ -145,17 +143,17 @@ public final class LiveSession implements AutoCloseable {
         return ids;
     }
 
-    /** Who asks, for people elsewhere. */
+    /** Returns the user and host, for display in other systems. */
     public String by() {
         return person + " (grey on " + host() + ")";
     }
 
-    /** Who asks, in pauses and records. */
+    /** Returns the user name, for pauses and records. */
     public String person() {
         return person;
     }
 
-    /** An engine; its leases name person and machine. */
+    /** Creates an engine whose Leases name the user and the host. */
     public ReleaseEngine rollouts() {
         return new ReleaseEngine(
                         this::fleet,
@@ -168,8 +166,8 @@ public final class LiveSession implements AutoCloseable {
     }
 
     /**
-     * Proof that other commands have ended, such as one that was killed, and for others that this one has. The lock is
-     * among temporary files, which are on the machine itself and go when it starts again, as its boot id does.
+     * Returns the lock that lets processes on this machine prove that another has ended, for example after a kill. The
+     * lock file is in the temporary directory, which is local and is reset on reboot, like the boot id.
      */
     public synchronized ProcessProof proof() {
         if (lock == null) {
@@ -178,7 +176,7 @@ public final class LiveSession implements AutoCloseable {
         return lock.isPresent() ? lock.get() : ProcessProof.NONE;
     }
 
-    /** What would come of a release that begins now. */
+    /** Predicts the result of a release that starts now. */
     public CompletableFuture<ReleaseForecast> forecast(ReleaseSpec wanted) {
         return ReleaseForecast.of(fleet(), registries(), wanted, scheduler(), ids, ExtensionJars.installed());
     }
@@ -187,13 +185,13 @@ public final class LiveSession implements AutoCloseable {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
-            // the name is for people; the nonce tells processes apart
+            // The host name is only for display. The nonce distinguishes processes.
             return "unnamed";
         }
     }
 
     /**
-     * Waits for an answer on the calling thread, which must not be one of the scheduler's.
+     * Blocks until the future completes. Must not be called on a scheduler thread.
      *
      * @throws InterruptedException on Ctrl-C, see {@link CtrlC}
      */

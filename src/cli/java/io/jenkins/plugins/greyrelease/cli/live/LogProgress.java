@@ -6,7 +6,7 @@ import io.jenkins.plugins.greyrelease.runtime.Durations;
 import java.io.PrintWriter;
 import java.time.Duration;
 
-/** Plain lines, each with its virtual time, for logs and files. */
+/** Prints progress as plain lines prefixed with the virtual time, for logs and files. */
 public final class LogProgress implements RehearsalProgress {
     private final PrintWriter out;
 

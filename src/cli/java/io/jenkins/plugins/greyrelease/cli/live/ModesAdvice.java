@@ -12,15 +12,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** What {@code grey doctor} says of file modes that an earlier release spoiled, with the commands that mend them. */
+/**
+ * The notes of {@code grey doctor} about file modes that an earlier release corrupted, with the commands to fix them.
+ */
 public final class ModesAdvice {
     private ModesAdvice() {}
 
     /**
-     * Looks for them in a cluster.
+     * Searches a cluster for corrupted file modes.
      *
-     * @param namespaces to look in; none: all at once
-     * @return a remark for each Deployment; none where Deployments may not be listed, which is said as a missing right
+     * @param namespaces the namespaces to search; empty for all
+     * @return one note for each affected Deployment; empty if listing Deployments is forbidden, which is reported
+     *     separately as a missing permission
      */
     public static CompletableFuture<List<String>> of(Cluster cluster, ClusterSpec spec, List<String> namespaces) {
         List<CompletableFuture<List<SpoiledModes>>> asked = namespaces.isEmpty()

@@ -11,18 +11,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
- * Runs the steps of a pipeline that are no releases. They have a scheduler of their own: when the command is stopped,
- * the pipeline ends at once, and these steps still end in order, such as a maintenance that has cordoned nodes.
+ * Runs the pipeline steps that are not releases. They have their own scheduler, because stopping the command ends the
+ * pipeline immediately, while these steps must still shut down cleanly, such as a maintenance that has cordoned nodes.
  * Thread-safe.
  */
 public final class PipelineTasks {
     private final SerialScheduler scheduler;
     private final List<Task> underWay = new CopyOnWriteArrayList<>();
 
-    /** One of them. */
+    /** A running step. */
     private record Task(String step, TaskRunner work, CompletableFuture<StepOutcome> end) {}
 
-    /** @param onError hears of defects */
+    /** @param onError receives unexpected exceptions */
     public PipelineTasks(Scheduler on, Consumer<Throwable> onError) {
         scheduler = new SerialScheduler(on, onError);
     }
@@ -38,14 +38,14 @@ public final class PipelineTasks {
         return task.end();
     }
 
-    /** Stops them all. */
+    /** Requests all running tasks to stop. */
     public Stopping stop(String by) {
         List<Task> stopping = List.copyOf(underWay);
         stopping.forEach(each -> each.work().stop(by));
         return new Stopping(stopping);
     }
 
-    /** Those that were told to stop. */
+    /** The tasks that were requested to stop. */
     public static final class Stopping {
         private final List<Task> tasks;
 
@@ -57,7 +57,7 @@ public final class PipelineTasks {
             return CompletableFuture.allOf(tasks.stream().map(Task::end).toArray(CompletableFuture[]::new));
         }
 
-        /** What became of each, for people. */
+        /** Describes the outcome of each task. */
         public List<String> words() {
             List<String> words = new ArrayList<>();
             for (Task each : tasks) {

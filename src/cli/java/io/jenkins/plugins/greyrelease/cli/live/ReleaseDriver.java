@@ -28,16 +28,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
-/** Drives one release until it ends, or until Ctrl-C: then it is left as it is, and can be gone on with. */
+/** Runs one release until it ends. On Ctrl-C, the release is left in its current state and can be resumed. */
 public final class ReleaseDriver {
     private static final long LET_GO_SECONDS = 10;
-    /** More clusters than that are told together. */
+    /** With more clusters than this, the results are grouped. */
     private static final int NAMED = 10;
-    /** From then on a cluster may have something of the release. */
+    /** After any of these events, the release may have changed a cluster. */
     private static final Set<Kind> BEGUN =
             EnumSet.of(Kind.ATTACHED, Kind.CLUSTER_STARTED, Kind.BATCH_STARTED, Kind.WROTE);
 
-    /** How a release that has not ended stands in a cluster. */
+    /** The cluster states of a release that has not ended. */
     private static final Set<Object> OPEN = Set.of("paused", "unreachable");
 
     private final LiveHost host;
@@ -47,15 +47,15 @@ public final class ReleaseDriver {
     private Optional<SavedRelease> planned = Optional.empty();
     private Optional<LiveReport> report = Optional.empty();
     private volatile boolean begun;
-    /** The newest event, which the log has shown. */
+    /** The text of the last event, which is already in the log. */
     private volatile String logged = "";
 
-    /** By somebody elsewhere. */
+    /** Whether another process aborted the release. */
     private volatile boolean aborted;
 
     private final Set<String> silent = new ConcurrentSkipListSet<>();
 
-    /** @param resume the command that goes on with it */
+    /** @param resume the command line that resumes the release */
     public ReleaseDriver(LiveHost host, PrintWriter out, PrintWriter err, String resume) {
         this.host = host;
         this.out = out;
@@ -65,28 +65,28 @@ public final class ReleaseDriver {
     }
 
     /**
-     * What a command wants.
+     * The release that a command requests.
      *
-     * @param outcome what it wants to come of it, in place of a success
+     * @param outcome the outcome that counts as success
      */
     public record Wanted(ReleaseSpec spec, IfBusy ifBusy, String outcome) {}
 
-    /** Refuses the release unless it is the one that was planned; to be called before {@link #drive}. */
+    /** Rejects the release unless it matches the saved plan. Call before {@link #drive}. */
     public ReleaseDriver asPlanned(Optional<SavedRelease> saved) {
         planned = saved;
         return this;
     }
 
-    /** Writes a report when the release has ended or is left; to be called before {@link #drive}. */
+    /** Writes a report when the release ends or is detached. Call before {@link #drive}. */
     public ReleaseDriver reporting(Optional<LiveReport> wanted) {
         report = wanted;
         return this;
     }
 
     /**
-     * Drives it.
+     * Runs the release and returns the exit code.
      *
-     * @param checked whether something follows each batch
+     * @param checked whether a check follows each batch
      */
     public int drive(Wanted wanted, boolean checked) {
         return drive(
@@ -94,9 +94,9 @@ public final class ReleaseDriver {
     }
 
     /**
-     * Drives a release that has been prepared with this driver's host.
+     * Runs a release that was prepared with this driver's host.
      *
-     * @param wanted the outcome that counts as a success
+     * @param wanted the outcome that counts as success
      */
     public int drive(ReleaseRun run, String wanted) {
         CompletableFuture<StepOutcome> outcome = run.start();
@@ -139,7 +139,7 @@ public final class ReleaseDriver {
         if (outcome.status() == Status.OPEN) {
             err.println("grey: it has not ended. Go on with: " + resume);
         } else if (outcome.status() == Status.REFUSED) {
-            // at a terminal the log above says why; others may keep the errors alone
+            // In a terminal, the log above already shows the reason. Other callers may capture only stderr.
             boolean known = Consoles.attended() && logged.contains(outcome.message());
             err.println("grey: nothing was changed"
                     + (known
@@ -157,7 +157,7 @@ public final class ReleaseDriver {
         return aborted ? ExitCodes.ABORTED : ExitCodes.of(outcome);
     }
 
-    /** One for each cluster; of a large fleet, one for all that ended alike. */
+    /** Returns one line per cluster. In a large fleet, clusters with the same result share a line. */
     private List<String> lines(List<?> clusters, String image) {
         List<String> all =
                 clusters.stream().map(each -> line((Map<?, ?>) each, image)).toList();
@@ -181,19 +181,19 @@ public final class ReleaseDriver {
         return cluster.get("cluster") + ": " + ending(cluster, image);
     }
 
-    /** The new version has its name: after a rollback to an earlier release it is the older one. */
+    /** Names the image, because after a rollback to an earlier release the "new" version is the older image. */
     private static String ending(Map<?, ?> cluster, String image) {
         Object reason = cluster.get("reason");
         Object ended = cluster.get("ended");
-        // where the release has not ended, pods of both versions may serve
+        // Omit the pod count if the release has not ended, because both versions may be serving.
         String pods = OPEN.contains(ended) ? "" : ", " + cluster.get("pods") + " pods";
         String runs = "new".equals(ended) && !image.isBlank() ? " of " + ImageNames.shown(List.of(image)) : "";
         return ended + pods + runs + (String.valueOf(reason).isEmpty() ? "" : ": " + reason);
     }
 
     /**
-     * Stops driving the release. The clusters keep their state, and the next process need not wait until the Lease
-     * expires.
+     * Detaches from the release. The clusters keep their state, and the next process need not wait for the Lease to
+     * expire.
      */
     private int letGo(Release release) {
         host.stop();

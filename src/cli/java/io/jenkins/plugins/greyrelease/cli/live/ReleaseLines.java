@@ -20,22 +20,23 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * The log of a release for people: a line for each batch with its check, and no single writes. A line waits for what
- * follows it soon, such as the check, but never long, and never behind another line. Thread-safe.
+ * Formats a release's events as a concise log: one line for each batch and its check, without individual writes. A line
+ * is held back briefly so that follow-up events, such as the check, can be appended. It is flushed before any later
+ * line. Thread-safe.
  */
 public final class ReleaseLines {
-    /** Steps on the way to what another event tells. */
+    /** Intermediate events, which are omitted because a later event reports their result. */
     private static final Set<Kind> STEPS =
             EnumSet.of(Kind.WROTE, Kind.HANDOVER, Kind.FREEZE, Kind.THAW, Kind.CLUSTER_STARTED);
-    /** They go on with the line of their cluster. */
+    /** Events that are appended to the pending line of their cluster. */
     private static final Set<Kind> FOLLOW =
             EnumSet.of(Kind.CHECK_PASSED, Kind.UNCHECKED, Kind.SOAKING, Kind.CLUSTER_DONE);
 
-    /** Until a person should see that a batch takes its time. */
+    /** The delay after which the start of an unfinished batch is logged. */
     private static final Duration SLOW = Duration.ofMinutes(2);
 
     private static final Duration SOON = Duration.ofMinutes(1);
-    /** Lines of one event: the plan of many clusters has hundreds. */
+    /** The maximum number of lines for one event. A plan for many clusters has hundreds. */
     private static final int MOST = 15;
 
     private static final DateTimeFormatter CLOCK =
@@ -47,8 +48,8 @@ public final class ReleaseLines {
     private boolean begun;
 
     /**
-     * @param at when the first thing happened that it tells
-     * @param begins whether it only says that a batch has begun
+     * @param at the time of the first event in the line
+     * @param begins whether the line only announces the start of a batch
      */
     private record Waits(Instant at, String line, boolean begins, Scheduler.Timer timer) {}
 
@@ -59,7 +60,7 @@ public final class ReleaseLines {
 
     public synchronized void event(ReleaseEvent event) {
         String cluster = event.cluster().orElse("");
-        // the first one says the hash of the plan
+        // Keep the first CLUSTER_STARTED event, because it contains the plan hash.
         boolean first = event.kind() == Kind.CLUSTER_STARTED && !begun;
         begun |= first;
         if (STEPS.contains(event.kind()) && !first) {
@@ -67,7 +68,7 @@ public final class ReleaseLines {
         }
         if (cluster.isEmpty() || !FOLLOW.contains(event.kind()) && !isOfBatch(event.kind())) {
             flush();
-            // a batch that has begun is no longer what happens there
+            // This event supersedes any pending "batch started" line.
             waiting.keySet().removeIf(name -> cluster.isEmpty() || cluster.equals(name));
             out.accept(event.at(), prefix(cluster) + cut(words(event).stripTrailing()));
             return;
@@ -92,7 +93,7 @@ public final class ReleaseLines {
                 cluster, new Waits(at, line, begins, scheduler.after(begins ? SLOW : SOON, () -> late(cluster, line))));
     }
 
-    /** Something else is to be said: what was there before it comes first. */
+    /** Prints the pending lines, so that they appear before other output. */
     public synchronized void flush() {
         waiting.values().removeIf(waits -> {
             if (!waits.begins()) {
@@ -111,7 +112,7 @@ public final class ReleaseLines {
         }
     }
 
-    /** The record keeps a command as its label has it: {@code pause.x7f2k.alice}. */
+    /** Expands commands, which the record stores in their label form: {@code pause.x7f2k.alice}. */
     private static String words(ReleaseEvent event) {
         Message message = event.message();
         String text = message.text();
@@ -142,7 +143,7 @@ public final class ReleaseLines {
                         + " more lines; --verbose shows them";
     }
 
-    /** Prints an entry of the log after its time of day, with any further lines indented. */
+    /** Prints a log entry prefixed with its time of day, and indents any further lines. */
     public static void print(PrintWriter out, Instant at, String line) {
         synchronized (out) {
             out.println(CLOCK.format(at) + "  " + line.replace("\n", "\n          "));

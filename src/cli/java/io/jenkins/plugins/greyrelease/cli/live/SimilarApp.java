@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** What somebody may have meant by an app that no cluster has. */
+/** Suggests a similar name for an app that no cluster has. */
 public final class SimilarApp {
     private SimilarApp() {}
 
     /**
-     * Waits for what is asked about an app.
+     * Waits for a request about an app.
      *
-     * @throws RefusedException if no cluster has it: with the one that was meant, perhaps
+     * @throws RefusedException if no cluster has the app; the message may suggest a similar name
      */
     public static <T> T await(LiveSession session, AppKey wanted, CompletableFuture<T> asked)
             throws InterruptedException {
@@ -43,14 +43,17 @@ public final class SimilarApp {
         await(session, wanted, ClusterChoice.running(session.fleet(), List.of(), wanted.namespace(), wanted.app()));
     }
 
-    /** A question that follows the complaint; empty if the clusters have it, or nothing alike. Asks all clusters. */
+    /**
+     * Queries all clusters and returns a "Did you mean" suffix for an error. Returns an empty string if the app exists
+     * or no name is similar.
+     */
     public static String question(LiveSession session, AppKey wanted) throws InterruptedException {
         try (FleetWatch fleet = new FleetWatch(session.fleet(), Optional.of(wanted), session.scheduler())) {
             return question(wanted, LiveSession.await(fleet.names()));
         }
     }
 
-    /** The same, of apps that are known: one of that name elsewhere, or one whose name is nearly the same. */
+    /** Suggests one of the known apps: the same name in another namespace, or a similar name. */
     public static String question(AppKey wanted, Set<AppKey> known) {
         if (known.contains(wanted)) {
             return "";

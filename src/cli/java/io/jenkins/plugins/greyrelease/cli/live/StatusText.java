@@ -30,9 +30,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Releases under way for a terminal: some lines for each, that fit its width. */
+/** Formats releases in progress for a terminal, with a few wrapped lines for each release. */
 public final class StatusText {
-    /** Clusters whose names are told; of more, the number is. */
+    /** With more clusters than this, only their number is shown. */
     private static final int NAMED = 4;
 
     private static final String COMMAND = "  to go on: ";
@@ -54,11 +54,11 @@ public final class StatusText {
     }
 
     /**
-     * What stands on the terminal.
+     * Formats the full status.
      *
-     * @param resume the command that goes on with a release that nobody drives
+     * @param resume returns the command line that resumes a release without an owner
      * @param failovers the lines of {@link FailoverStatus}
-     * @param width columns of the terminal
+     * @param width the terminal width in columns
      */
     public static String of(
             List<ClusterReading> clusters,
@@ -70,10 +70,10 @@ public final class StatusText {
     }
 
     /**
-     * The same for a terminal that shows the newest look only. If it has too few rows, each release gets two lines, and
-     * those come first that somebody has to do something for.
+     * Formats the status to fit one screen. If it does not fit, each release gets two lines, and releases that need
+     * user action come first.
      *
-     * @param rows of the terminal
+     * @param rows the terminal height
      */
     public static String fitting(
             List<ClusterReading> clusters,
@@ -97,7 +97,7 @@ public final class StatusText {
                 + TextTables.wrapped("... " + (lines.size() - shown) + " more lines", width, "");
     }
 
-    /** How many a line takes that the terminal breaks. */
+    /** Returns the number of rows that a line occupies when the terminal wraps it. */
     private static int rows(String line, int width) {
         return Math.max(1, (TextTables.width(line) + width - 1) / width);
     }
@@ -106,7 +106,7 @@ public final class StatusText {
         StringBuilder text = new StringBuilder();
         for (String line : lines) {
             if (Stream.of(COMMAND, RETURN_COMMAND, FINISH_COMMAND).anyMatch(line::startsWith)) {
-                // as one line: somebody copies it into a shell
+                // Do not wrap a command, because users copy it into a shell.
                 text.append(line).append('\n');
                 continue;
             }
@@ -116,7 +116,7 @@ public final class StatusText {
         return text.toString();
     }
 
-    /** The same without times: another text means that something has happened. */
+    /** Formats the status without elapsed times, so that a difference in the text indicates a real change. */
     public static String withoutTimes(List<ClusterReading> clusters, List<String> failovers, Instant now) {
         return String.join("\n", new StatusText(now, release -> "", false).all(clusters, failovers));
     }
@@ -199,7 +199,7 @@ public final class StatusText {
                         : "");
     }
 
-    /** {@code 3 of 40 clusters are done; to come: nh-a, nh-b}. */
+    /** Returns text such as {@code 3 of 40 clusters done; to come: nh-a, nh-b}. */
     private static String progress(List<ClusterProgress> clusters) {
         long done = clusters.stream()
                 .filter(each -> each.stage() == Stage.NEW || each.stage() == Stage.OLD)
@@ -221,7 +221,7 @@ public final class StatusText {
                 : title + (names.size() <= NAMED ? String.join(", ", names) : names.size() + " clusters");
     }
 
-    /** One line for pods that fail for the same reason. */
+    /** Groups pods that fail for the same reason into one line. */
     private void failing(ClusterProgress cluster) {
         Map<String, List<FailingPod>> alike = new LinkedHashMap<>();
         cluster.failing().forEach(pod -> alike.computeIfAbsent(pod.fresh() + pod.why(), none -> new ArrayList<>())
@@ -234,7 +234,7 @@ public final class StatusText {
         });
     }
 
-    /** @param told what the release as a whole waits for, which is not said again */
+    /** @param told the wait reason of the whole release, which is not repeated */
     private List<String> row(ClusterProgress cluster, Waiting told) {
         String batch = cluster.batch() == 0
                 ? "-"
@@ -255,7 +255,10 @@ public final class StatusText {
         return pods.ready() + "/" + pods.wanted() + " ready";
     }
 
-    /** {@code since 15:09:12 (4m): check of batch 1}: the time comes first, since a text may have several sentences. */
+    /**
+     * Returns text such as {@code since 15:09:12 (4m): check of batch 1}. The time comes first, because the reason may
+     * have several sentences.
+     */
     private String timed(Waiting waiting) {
         return waiting.since()
                         .map(at -> "since " + CLOCK.format(at) + passed(waiting.since(), " (") + "): ")

@@ -13,7 +13,10 @@ import io.jenkins.plugins.greyrelease.step.approval.ManualApprovalArgs;
 import java.util.List;
 import java.util.Map;
 
-/** A question of {@code --ask} in the records of the clusters: others see there whom the release waits for. */
+/**
+ * Stores an {@code --ask} prompt in the release records, so that other users can see whose approval the release is
+ * waiting for.
+ */
 final class TerminalVote {
     private final Release release;
     private final Scheduler scheduler;
@@ -28,9 +31,9 @@ final class TerminalVote {
     }
 
     /**
-     * Notes that somebody is asked.
+     * Records a pending prompt.
      *
-     * @param environment of the batch that the question is about
+     * @param environment the variables of the batch that the prompt refers to
      */
     static TerminalVote ask(Release release, Map<String, String> environment, String person, Scheduler scheduler) {
         VoteSubject batch = ApprovalNotes.ballot(EnclosingBatch.of(environment));

@@ -1,2 +1,2 @@
-/** Work with real clusters from the command line. */
+/** Runs and displays releases on real clusters from the command line. */
 package io.jenkins.plugins.greyrelease.cli.live;

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Which app a command is about. */
+/** The {@code --app} option, which selects the app for a command. */
 public final class AppOption {
     private static final Pattern FORM =
             Pattern.compile("(?:([a-z0-9-]{1,63})/)?([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?)");
@@ -33,7 +33,7 @@ public final class AppOption {
         return key().app();
     }
 
-    /** {@code shop/cart}. */
+    /** Returns the qualified name, such as {@code shop/cart}. */
     public String whole() {
         return key().words();
     }
@@ -45,7 +45,7 @@ public final class AppOption {
         return key(spec, "--app: ", app);
     }
 
-    /** An app that stands on the command line without this option. */
+    /** Parses an app that is given as a positional argument. */
     public static AppKey key(CommandSpec spec, String text) {
         return key(spec, "", text);
     }

@@ -6,7 +6,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A subcommand of {@code grey}, which returns its exit code. Both of its writers flush after every line. */
+/** The base class of {@code grey} subcommands, which return their exit code. Both writers flush after every line. */
 public abstract class BaseCommand implements Callable<Integer> {
     @Spec
     protected CommandSpec spec;
@@ -21,7 +21,7 @@ public abstract class BaseCommand implements Callable<Integer> {
         return spec.commandLine().getErr();
     }
 
-    /** An error in the command line, which is reported with a hint at {@code --help}. */
+    /** Creates a usage error, which is reported with a pointer to {@code --help}. */
     protected ParameterException usageError(String message) {
         return new ParameterException(spec.commandLine(), message);
     }

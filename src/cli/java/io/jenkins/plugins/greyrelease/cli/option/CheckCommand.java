@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a shell command begins with: whether it is there is known before a release changes anything. Words that only a
- * shell can make out, such as {@code "$HOME/smoke.sh"}, are left to it.
+ * Verifies that the program at the start of a shell command exists, before a release changes anything. Words that need
+ * shell expansion, such as {@code "$HOME/smoke.sh"}, are not checked.
  */
 final class CheckCommand {
     private static final Set<String> READ_FILES = Set.of("sh", "bash", "dash", "ksh", "zsh", "python3", "python");
@@ -21,7 +21,7 @@ final class CheckCommand {
 
     private CheckCommand() {}
 
-    /** Why it could not be run here; empty: nothing is known against it. */
+    /** Returns the reason why the command cannot run on this machine, or empty if no problem is found. */
     static Optional<String> problem(String command) throws IOException, InterruptedException {
         List<String> words = words(command);
         if (words.isEmpty()) {
@@ -55,7 +55,7 @@ final class CheckCommand {
                 : Optional.empty();
     }
 
-    /** The first two, as far as they stand there in plain letters. */
+    /** Returns up to the first two words, as far as they are literals. */
     private static List<String> words(String command) {
         int at = 0;
         Matcher assignment = ASSIGNMENT.matcher(command);
@@ -74,7 +74,7 @@ final class CheckCommand {
         return word.group(1) != null ? word.group(1) : word.group(2) != null ? word.group(2) : word.group(3);
     }
 
-    /** Whether the shell has it: a program on the path, or one of its own. */
+    /** Whether the name is a program on the path or a shell builtin. */
     private static boolean known(String name) throws IOException, InterruptedException {
         Process process = new ProcessBuilder("sh", "-c", "command -v -- \"$1\"", "sh", name)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What follows each batch: a command, a question at the terminal, both, or nothing. */
+/** The options for the check after each batch: a command, a terminal prompt, both or neither. */
 public final class CheckOptions {
 
     @Spec(Spec.Target.MIXEE)
@@ -33,7 +33,7 @@ public final class CheckOptions {
     @Option(names = "--verbose", description = "Logs each write to the clusters, and the whole plan.")
     private boolean verbose;
 
-    /** A command alone, which was said by another option. */
+    /** Creates options with only a command, which was given by a different option. */
     static CheckOptions of(String command) {
         CheckOptions options = new CheckOptions();
         options.check = command;
@@ -41,9 +41,9 @@ public final class CheckOptions {
     }
 
     /**
-     * Checks what can be checked before anything is changed.
+     * Validates the options before anything is changed.
      *
-     * @param attended whether somebody sits at the terminal
+     * @param attended whether the terminal is interactive
      */
     public void verify(boolean attended) throws IOException {
         if (check != null && noCheck) {
@@ -58,7 +58,7 @@ public final class CheckOptions {
         }
     }
 
-    /** Refuses a command that is certainly not there, before anything is changed. */
+    /** Rejects a command that definitely does not exist. */
     static void commandIsThere(CommandSpec spec, String option, String command) throws IOException {
         try {
             Optional<String> problem = CheckCommand.problem(command);
@@ -71,22 +71,21 @@ public final class CheckOptions {
         }
     }
 
-    /** Whether it was said what follows a batch. */
+    /** Whether the user chose a check, including {@code --no-check}. */
     public boolean said() {
         return check != null || noCheck || ask;
     }
 
-    /** Null: none. */
+    /** Returns the check command, or null if there is none. */
     public String command() {
         return check;
     }
 
-    /** Whether questions are answered with yes. */
+    /** Whether prompts are automatically answered with yes. */
     public boolean yes() {
         return yes;
     }
 
-    /** Whether the log has everything. */
     public boolean verbose() {
         return verbose;
     }

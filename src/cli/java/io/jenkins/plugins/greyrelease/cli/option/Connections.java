@@ -21,7 +21,7 @@ public record Connections(
     /** Creates the connections of a command. Tests supply a simulation that runs in virtual time. */
     @FunctionalInterface
     public interface Factory {
-        /** The real systems, in real time. No request is sent yet. */
+        /** Connects to the real systems in real time. No request is sent yet. */
         Factory LIVE = (options, fleet, threads, onError) -> {
             LiveScheduler scheduler = new LiveScheduler(threads, onError);
             ExternalServices services = options.services(fleet, scheduler);
@@ -33,7 +33,7 @@ public record Connections(
             });
         };
 
-        /** @param onError receives exceptions that tasks of the scheduler throw */
+        /** @param onError receives exceptions thrown by the scheduler's tasks */
         Connections open(FleetOptions options, FleetSpec fleet, int threads, Consumer<Throwable> onError);
     }
 

@@ -5,26 +5,26 @@ import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
 
-/** Whether somebody sits at a terminal, and how big it is. */
+/** Detects whether the terminal is interactive, and its size. */
 public final class Consoles {
-    /** Narrower ones would have hardly a word in each line. */
+    /** A narrower width would fit hardly one word per line. */
     private static final int NARROWEST = 20;
 
     private static final int USUAL = 80;
-    /** What the parser needs. */
+    /** The minimum width that picocli accepts. */
     private static final int LEAST_FOR_HELP = 55;
 
     private static final int MOST_FOR_HELP = 100;
 
     private Consoles() {}
 
-    /** Lines and columns of a terminal. */
+    /** The rows and columns of a terminal. */
     public record Size(int rows, int columns) {
-        /** Where nothing limits them: a file, or another command. */
+        /** The size for output to a file or a pipe. */
         public static final Size UNLIMITED = new Size(Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
-    /** The size to write for now; {@code $COLUMNS} says another width, also without a terminal. */
+    /** Returns the current output size. {@code $COLUMNS} overrides the width, even without a terminal. */
     public static Size size() {
         Size terminal = attended() ? asked() : Size.UNLIMITED;
         String columns = System.getenv().getOrDefault("COLUMNS", "");
@@ -32,7 +32,7 @@ public final class Consoles {
         return new Size(terminal.rows(), Math.max(NARROWEST, width));
     }
 
-    /** Columns for help: as many as there are, as far as lines stay easy to read. */
+    /** Returns the terminal width for help text, capped to keep lines readable. */
     public static int helpWidth() {
         int columns = size().columns();
         return columns == Size.UNLIMITED.columns() ? USUAL : Math.max(LEAST_FOR_HELP, Math.min(columns, MOST_FOR_HELP));
@@ -50,14 +50,14 @@ public final class Consoles {
             boolean known = said.length == 2 && !said[0].equals("0") && !said[1].equals("0");
             return known ? new Size(Integer.parseInt(said[0]), Integer.parseInt(said[1])) : Size.UNLIMITED;
         } catch (IOException e) {
-            // there is no such command, as on Windows: lines are as long as they are
+            // stty is unavailable, as on Windows, so do not wrap lines.
             return Size.UNLIMITED;
         }
     }
 
     /**
-     * Whether both input and output belong to a terminal. Java 22 to 24 have a console without one as well, and tell
-     * them apart by a method that Java 17 lacks.
+     * Whether both input and output are attached to a terminal. Java 22 to 24 return a console even without a terminal.
+     * The method that detects this is missing in Java 17, so it is called by reflection.
      */
     public static boolean attended() {
         Console console = System.console();
@@ -67,7 +67,7 @@ public final class Consoles {
         try {
             return (boolean) Console.class.getMethod("isTerminal").invoke(console);
         } catch (NoSuchMethodException e) {
-            // before Java 22 there is a console only where there is a terminal
+            // Before Java 22, a console exists only if there is a terminal.
             return true;
         } catch (IllegalAccessException | InvocationTargetException e) {
             throw new IllegalStateException("cannot find out whether there is a terminal", e);

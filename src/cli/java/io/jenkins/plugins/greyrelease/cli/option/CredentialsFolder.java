@@ -7,19 +7,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Signs in to registries, SonarQube and Jira with a file of the credentials folder: {@code user:password}, or a token
- * alone. What is wrong is said as an {@link IllegalStateException} without secrets.
+ * Reads credentials for registries, SonarQube and Jira from files in the credentials directory. A file contains
+ * {@code user:password} or a token. Errors are thrown as an {@link IllegalStateException} that contains no secrets.
  *
- * @param path of the folder; empty: none was named
+ * @param path the directory; empty if none was specified
  */
 record CredentialsFolder(Optional<Path> path) {
 
-    /** Those of this name. */
     ServiceLogin login(String id) {
         return login(id, "");
     }
 
-    /** @param whose for messages: nothing, or such as {@code  of registry gd9} */
+    /** @param whose a suffix for error messages, such as {@code of registry gd9}; may be empty */
     ServiceLogin login(String id, String whose) {
         String text = text(id, whose);
         int colon = text.indexOf(':');
@@ -28,7 +27,7 @@ record CredentialsFolder(Optional<Path> path) {
                 : new ServiceLogin.Basic(text.substring(0, colon), text.substring(colon + 1));
     }
 
-    /** What something is signed with, whatever is in the file. */
+    /** Returns the file's content, unparsed, as a signing secret. */
     String secret(String id) {
         return text(id, "");
     }

@@ -4,8 +4,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Turns Ctrl-C, and a TERM signal, into an interruption of the thread that runs the command, which then has some
- * seconds to say what it leaves and to give its leases back. A second Ctrl-C changes nothing; KILL ends it at once.
+ * Converts Ctrl-C or SIGTERM into an interrupt of the command's thread. The thread then has a few seconds to report its
+ * state and release its Leases. A second Ctrl-C has no effect; SIGKILL ends the process immediately.
  */
 public final class CtrlC implements AutoCloseable {
     private static final long SECONDS = 15;
@@ -13,7 +13,7 @@ public final class CtrlC implements AutoCloseable {
     private final CountDownLatch done = new CountDownLatch(1);
     private final Thread hook;
 
-    /** From now on, for the calling thread. */
+    /** Installs the handler for the calling thread. */
     public CtrlC() {
         Thread command = Thread.currentThread();
         hook = new Thread(
@@ -29,24 +29,24 @@ public final class CtrlC implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** Waits for it, or for another interruption of the calling thread. */
+    /** Blocks until Ctrl-C or any other interrupt of the calling thread. */
     public void await() {
         try {
             done.await();
         } catch (InterruptedException e) {
-            // this is what was waited for, and the command has still to end in order
+            // The interrupt is expected. Leave the flag cleared, so that the command can shut down cleanly.
             return;
         }
     }
 
-    /** The command has said what it had to say. */
+    /** Signals that the command has finished its cleanup. */
     @Override
     public void close() {
         done.countDown();
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // it runs: the machine is shutting down, which is what Ctrl-C does
+            // The hook cannot be removed because the JVM is already shutting down after Ctrl-C.
             return;
         }
     }

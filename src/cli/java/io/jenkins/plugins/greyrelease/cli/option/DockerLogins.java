@@ -15,14 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The users that {@code docker login} (or {@code podman}, {@code skopeo}, {@code helm}) wrote into a
- * {@code config.json}. What such a file has handed over to a credential helper is not asked for: that is another
- * program.
+ * Reads the credentials that {@code docker login} (or {@code podman}, {@code skopeo}, {@code helm}) stored in a
+ * {@code config.json}. Credential helpers are external programs and are not invoked.
  *
- * @param file may be absent
+ * @param file need not exist
  */
 record DockerLogins(Path file) {
-    /** The file of the current user. */
+    /** Locates the current user's file. */
     static DockerLogins of(Map<String, String> environment, Path home) {
         return new DockerLogins(Optional.ofNullable(environment.get("DOCKER_CONFIG"))
                 .map(Path::of)
@@ -31,10 +30,10 @@ record DockerLogins(Path file) {
     }
 
     /**
-     * Who it knows at a registry.
+     * Returns the stored credentials for a registry.
      *
-     * @param host with its port, if it has one
-     * @throws IllegalStateException if the file, or what it says of this registry, cannot be used
+     * @param host including the port, if any
+     * @throws IllegalStateException if the file or its entry for this registry is unusable
      */
     Optional<ServiceLogin> at(String host) {
         if (!Files.exists(file)) {
@@ -44,7 +43,7 @@ record DockerLogins(Path file) {
         try {
             config = Json.readTree(TextFiles.read(file));
         } catch (JsonProcessingException e) {
-            // without the parser's own exception, which quotes the file
+            // Omit the parser's exception, because it quotes the file's content.
             throw new IllegalStateException(file + " is no JSON");
         } catch (IOException e) {
             throw new IllegalStateException(file + " cannot be read (" + e.getMessage() + ")", e);
@@ -52,7 +51,7 @@ record DockerLogins(Path file) {
         JsonNode entry = entry(config.path("auths"), host);
         String refresh = entry.path("identitytoken").asText();
         if (!refresh.isEmpty()) {
-            // 'auth' has a user without a password then
+            // With an identity token, 'auth' holds a user without a password.
             return Optional.of(new ServiceLogin.Refresh(refresh));
         }
         if (entry.path("auth").asText().isEmpty()
@@ -67,7 +66,7 @@ record DockerLogins(Path file) {
         return Optional.of(user(entry, host));
     }
 
-    /** Entries are named by host, or, by older programs, by address. */
+    /** Entries are keyed by host, or by URL if an older client wrote them. */
     private static JsonNode entry(JsonNode auths, String host) {
         for (Map.Entry<String, JsonNode> each : auths.properties()) {
             String named = each.getKey().replaceFirst("^https?://", "").replaceFirst("/.*$", "");

@@ -2,19 +2,22 @@ package io.jenkins.plugins.greyrelease.cli.option;
 
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 
-/** What the command's exit codes mean; {@code --help} and the manual say the same. */
+/** The exit codes of {@code grey}, as documented in {@code --help} and the manual. */
 public final class ExitCodes {
-    /** Done: planned, or released everywhere. */
+    /** Success: the plan was made, or the release finished in all clusters. */
     public static final int OK = 0;
-    /** The release or the run around it failed: rolled back, or some clusters are left on the old version. */
+    /** The release or the enclosing run failed: it was rolled back, or some clusters remain on the old version. */
     public static final int FAILED = 1;
-    /** Bad input or a refused release: nothing was changed anywhere. */
+    /** The input was invalid or the release was rejected. Nothing was changed. */
     public static final int BAD_INPUT = 2;
-    /** Not ended: under way, paused, or a cluster cannot be reached; the message says what to do. */
+    /**
+     * The release has not ended: it is in progress or paused, or a cluster is unreachable. The message gives the next
+     * step.
+     */
     public static final int OPEN = 3;
-    /** A mistake in the command itself. */
+    /** A bug in {@code grey} itself. */
     public static final int BUG = 70;
-    /** Stopped by a person, an approval that was refused, or a timeout. */
+    /** Stopped by a user, a rejected approval or a timeout. */
     public static final int ABORTED = 130;
 
     private ExitCodes() {}
@@ -38,7 +41,7 @@ public final class ExitCodes {
         };
     }
 
-    /** As {@code --help} lists them: {@code code:meaning}. */
+    /** Returns the {@code code:meaning} entries for {@code --help}. */
     public static String[] listed() {
         return new String[] {
             "  0:done: planned, or released everywhere",

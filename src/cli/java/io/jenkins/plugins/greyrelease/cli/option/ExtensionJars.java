@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What people add to this command: jars in the folder that the variable {@value #FOLDER} names. */
+/** Loads user extensions from the jars in the directory named by the environment variable {@value #FOLDER}. */
 public final class ExtensionJars {
     static final String FOLDER = "GREY_EXTENSIONS";
 
@@ -22,7 +22,7 @@ public final class ExtensionJars {
 
     private ExtensionJars() {}
 
-    /** The same for the whole process. */
+    /** Returns the extensions, which are loaded once per process. */
     public static synchronized Extensions installed() {
         if (installed == null) {
             installed = of(System.getenv());
@@ -30,11 +30,7 @@ public final class ExtensionJars {
         return installed;
     }
 
-    /**
-     * The product's own extensions, and those of the jars.
-     *
-     * @param environment variables of a process
-     */
+    /** Returns the built-in extensions and those from the jars. */
     static Extensions of(Map<String, String> environment) {
         String folder = environment.getOrDefault(FOLDER, "");
         if (folder.isBlank()) {
@@ -53,7 +49,7 @@ public final class ExtensionJars {
         } catch (IOException e) {
             throw new UncheckedIOException("reading $" + FOLDER + ", which is " + folder, e);
         }
-        // open as long as the process: classes are loaded when they are first used
+        // The loader is never closed, because classes are loaded on first use.
         return new ServiceFiles(new URLClassLoader(jars.toArray(URL[]::new), Extensions.class.getClassLoader()));
     }
 }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** What moves where: an option for each parameter of {@code clusterFailover}. */
+/** The options of {@code grey failover}, one for each parameter of {@code clusterFailover}. */
 public final class FailoverOptions {
     private final TaskOptions options =
             new TaskOptions(ClusterFailoverArgs.SPEC, Set.of(ClusterFailoverArgs.DRY_RUN.name()));
@@ -41,29 +41,29 @@ public final class FailoverOptions {
             description = "Begins without the question that 'confirm: true' in the fleet.yaml asks for.")
     private boolean begin;
 
-    /** Called by the parser with the command that has these options. */
+    /** Called by picocli with the command that includes these options. */
     @Spec(Spec.Target.MIXEE)
     void setSpec(CommandSpec command) {
         spec = command;
         options.addTo(command);
     }
 
-    /** What sends the requests to the new pods; empty: that is not done here. */
+    /** Returns the command that switches traffic to the new pods, or empty if this process does not switch traffic. */
     public Optional<CheckOptions> traffic() {
         return Optional.ofNullable(traffic).map(CheckOptions::of);
     }
 
-    /** Clusters of which somebody is certain that they are off. */
+    /** Returns the clusters that the user has confirmed to be shut down. */
     public List<String> off() {
         return List.copyOf(off);
     }
 
-    /** Whether the fleet's own question is answered. */
+    /** Whether to skip the fleet's confirmation prompt. */
     public boolean begin() {
         return begin;
     }
 
-    /** @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong */
+    /** @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing every invalid argument */
     public ClusterFailoverArgs args() throws IOException {
         if (traffic != null) {
             CheckOptions.commandIsThere(spec, "--traffic", traffic);

@@ -17,9 +17,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** A Jenkinsfile that is to run for real, and what is around it. */
+/** The options for running a Jenkinsfile against real clusters. */
 public final class FileOptions {
-    /** What Jenkins alone knows: a made-up value would end in image tags and records. */
+    /** Variables that only Jenkins can supply. Invented values would end up in image tags and records. */
     private static final List<String> OF_A_BUILD = List.of(
             "BUILD_NUMBER", "BUILD_ID", "BUILD_TAG", "BUILD_URL", "JOB_URL", "JENKINS_URL", "BUILD_DISPLAY_NAME");
 
@@ -68,7 +68,7 @@ public final class FileOptions {
         return jenkinsfile != null;
     }
 
-    /** Checks that the command says one thing only. */
+    /** Rejects Jenkinsfile options without a Jenkinsfile, and release options with a Jenkinsfile. */
     public void verify() {
         List<String> wrong = spec.commandLine().getParseResult().matchedOptions().stream()
                 .map(option -> option.longestName())
@@ -97,9 +97,9 @@ public final class FileOptions {
     }
 
     /**
-     * Its text.
+     * Reads the Jenkinsfile.
      *
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException if it needs what only a Jenkins can tell
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException if it uses values that only Jenkins can supply
      */
     public String text() throws IOException {
         String text = TextFiles.script(jenkinsfile, spec.commandLine().getErr());
@@ -127,7 +127,7 @@ public final class FileOptions {
         return folder.toAbsolutePath().normalize();
     }
 
-    /** What surrounds it; nothing is answered that was not carried out. */
+    /** Builds the pipeline's environment. A step that cannot be executed fails instead of getting a canned answer. */
     public PipelineOptions surroundings(Workspace files) throws IOException {
         PipelineOptions options = PipelineOptions.defaults()
                 .workspace(files)

@@ -41,8 +41,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * Which real clusters a command is about, and how it signs in to them: those of a {@code fleet.yaml}, or contexts of
- * the kubeconfig. A context is always named, since the current one may be another tomorrow.
+ * The options that select real clusters and their credentials, from either a {@code fleet.yaml} or kubeconfig contexts.
+ * Contexts must be named explicitly, because the current context can change.
  */
 public final class FleetOptions {
 
@@ -102,23 +102,23 @@ public final class FleetOptions {
     /**
      * Connects to the systems of a fleet. The caller closes the result.
      *
-     * @param onError receives exceptions that tasks of the scheduler throw
+     * @param onError receives exceptions thrown by the scheduler's tasks
      */
     public Connections connect(FleetSpec checked, int threads, Consumer<Throwable> onError) {
         return connections.open(this, checked, threads, onError);
     }
 
-    /** Whether the fleet, as last read, wants a question before a release. */
+    /** Whether the most recently read fleet requires confirmation before a release. */
     public boolean confirms() {
         return confirm;
     }
 
-    /** Whether this command names clusters, rather than a variable or a file that lies here. */
+    /** Whether the clusters were specified on the command line, rather than by a variable or the default file. */
     public boolean named() {
         return fleet != null || !contexts.isEmpty();
     }
 
-    /** These options again, but for {@code --clusters}, to start another command with. */
+    /** Returns these options as arguments for another command, without {@code --clusters}. */
     public List<String> words() {
         List<String> words = new ArrayList<>();
         add(words, "--fleet", fleet);
@@ -134,15 +134,15 @@ public final class FleetOptions {
         }
     }
 
-    /** Whether clusters were named one by one: there may be others. */
+    /** Whether clusters were selected individually, so that others may exist. */
     public boolean chooses() {
         return !clusters.isEmpty() || !contexts.isEmpty();
     }
 
     /**
-     * The clusters, in order. Nothing is asked of them yet, but what can be known wrong about the way to them is said.
+     * Returns the selected clusters in order. Validates their access configuration without sending any request.
      *
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing every problem
      */
     public FleetSpec spec() throws IOException {
         FleetSpec chosen = chosen(wholeFleet());
@@ -167,7 +167,7 @@ public final class FleetOptions {
         problems.throwIfAny("fleet");
     }
 
-    /** The fleet with only the clusters of {@code --clusters}. */
+    /** Restricts the fleet to the clusters selected by {@code --clusters}. */
     public FleetSpec chosen(FleetSpec all) {
         return all.with(ClusterSelection.of(all.clusters(), clusters));
     }
@@ -191,10 +191,10 @@ public final class FleetOptions {
     }
 
     /**
-     * The fleet where none is named.
+     * Returns the default fleet file.
      *
-     * @param named the variable {@code GREY_FLEET}, or null
-     * @param here the file of this folder, which may not be there
+     * @param named the value of {@code GREY_FLEET}, or null
+     * @param here the file in the working directory, which need not exist
      */
     static Optional<Path> usual(String named, Path here) {
         return named == null || named.isBlank()
@@ -203,14 +203,14 @@ public final class FleetOptions {
     }
 
     /**
-     * The clusters of {@link #spec}, to be closed. Their logins are read again every half minute, so that rotated
-     * tokens are taken up.
+     * Opens clients for the clusters of {@link #spec}. The caller closes them. Credentials are reread every 30 seconds
+     * to pick up rotated tokens.
      */
     public KubernetesFleet open(FleetSpec checked, Scheduler scheduler) {
         return new KubernetesFleet(checked, logins()::of, scheduler);
     }
 
-    /** The systems beside the clusters that the fleet names; nothing is asked of them yet. */
+    /** Creates clients for the fleet's external services without sending any request. */
     public ExternalServices services(FleetSpec checked, Scheduler scheduler) {
         return new LiveServices(
                         FleetOptions::client,
@@ -221,19 +221,19 @@ public final class FleetOptions {
                 .of(checked, "");
     }
 
-    /** Who to be at a system that the fleet does not name: a file of the folder with the credentials. */
+    /** Reads the credentials for a system outside the fleet from the credentials directory. */
     public ServiceLogin login(String name) {
         return new CredentialsFolder(Optional.ofNullable(credentials)).login(name);
     }
 
-    /** Sends requests to such a system, each of them once. */
+    /** Returns a client without retries for a system outside the fleet. */
     public RetryingClient client(Scheduler scheduler) {
         return new TrustingClients(FleetOptions::client, scheduler, new RandomIds())
                 .trusting(Optional.empty())
                 .repeating(RetryPolicy.USUAL.once());
     }
 
-    /** Who is notified, as {@link #spec} says. */
+    /** Returns the notification destinations configured in {@link #spec}. */
     public List<Destination> destinations(FleetSpec checked, Scheduler scheduler) {
         CredentialsFolder folder = new CredentialsFolder(Optional.ofNullable(credentials));
         return new LiveDestinations(
@@ -246,7 +246,7 @@ public final class FleetOptions {
                 .of(checked, "");
     }
 
-    /** The registries of {@link #spec}; nothing is asked of them yet. */
+    /** Creates clients for the registries of {@link #spec} without sending any request. */
     public Registries registries(FleetSpec checked, Scheduler scheduler) {
         DockerLogins docker = DockerLogins.of(System.getenv(), Path.of(System.getProperty("user.home")));
         LocalRegistryLogins own =
@@ -255,7 +255,7 @@ public final class FleetOptions {
                 .of(checked.registries(), "");
     }
 
-    /** With the proxy of the system properties, as for everything else that Java asks. */
+    /** Uses the proxy from the system properties, like other Java clients. */
     private static HttpClient.Builder client() {
         return HttpClient.newBuilder().proxy(ProxySelector.getDefault()).authenticator(new ProxyUser(System.getenv()));
     }
@@ -290,7 +290,7 @@ public final class FleetOptions {
         return FleetSpec.of(specs);
     }
 
-    /** Signs in with what lies on this machine. What is wrong is said as an {@link IllegalStateException}. */
+    /** Resolves cluster credentials from local files. Errors are thrown as an {@link IllegalStateException}. */
     private record ClusterLogins(Kubeconfigs kubeconfigs, Optional<Path> credentials) {
 
         ClusterLogin of(ClusterSpec cluster) {

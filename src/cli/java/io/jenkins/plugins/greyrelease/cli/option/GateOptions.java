@@ -10,9 +10,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** When {@code metricGate} begins, what it compares and how: an option for each of its parameters. */
+/** The options of {@code grey gate}: the replay time, and one option for each parameter of {@code metricGate}. */
 public final class GateOptions {
-    /** Without sense for a time that has passed. */
+    /** Parameters that are meaningless in a replay. */
     private static final Set<String> ONLY_IN_RELEASES = Set.of("dryRun");
 
     private final TaskOptions options = new TaskOptions(MetricGateArgs.SPEC, ONLY_IN_RELEASES);
@@ -26,14 +26,13 @@ public final class GateOptions {
             description = "When the gate begins, such as 2026-12-20T10:15:00Z or 2026-12-20T18:15:00+08:00.")
     private String replay;
 
-    /** Called by the parser with the command that has these options. */
+    /** Called by picocli with the command that includes these options. */
     @Spec(Spec.Target.MIXEE)
     void setSpec(CommandSpec command) {
         spec = command;
         options.addTo(command);
     }
 
-    /** When the gate begins. */
     public Instant begin() {
         try {
             return OffsetDateTime.parse(replay).toInstant();
@@ -43,7 +42,7 @@ public final class GateOptions {
         }
     }
 
-    /** @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong */
+    /** @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing every invalid argument */
     public MetricGateArgs args() {
         return MetricGateArgs.from(options.given());
     }

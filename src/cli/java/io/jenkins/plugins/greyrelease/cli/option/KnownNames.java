@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a shell offers as names. Files are read only when a script for a shell is made. */
+/** Candidate names for shell completion. Files are read only when a completion script is generated. */
 public final class KnownNames {
-    /** Others would need quotes, each shell its own, and a script is no place for what a file says. */
+    /** Other names would need shell-specific quoting, and arbitrary file content must not end up in a script. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:/@+-]*");
 
     private KnownNames() {}
 
-    /** Clusters of the fleet that is used where none is named. */
+    /** The clusters of the default fleet. */
     public static final class Clusters implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -29,7 +29,7 @@ public final class KnownNames {
         }
     }
 
-    /** Registries of that fleet. */
+    /** The registries of the default fleet. */
     public static final class Registries implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -40,7 +40,7 @@ public final class KnownNames {
         }
     }
 
-    /** Contexts of the usual kubeconfig. */
+    /** The contexts of the default kubeconfig. */
     public static final class Contexts implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -49,7 +49,7 @@ public final class KnownNames {
         }
     }
 
-    /** Steps that work with clusters. */
+    /** The steps that access clusters. */
     public static final class ClusterSteps implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -59,7 +59,7 @@ public final class KnownNames {
         }
     }
 
-    /** The clusters in this file; none if it cannot be read. */
+    /** Returns the clusters in this file, or an empty list if it cannot be read. */
     static List<String> clusters(Optional<Path> file) {
         return fleet(file).stream()
                 .flatMap(fleet -> fleet.clusters().stream())
@@ -67,12 +67,12 @@ public final class KnownNames {
                 .toList();
     }
 
-    /** The contexts that can be written in a shell without quotes; none if the files cannot be read. */
+    /** Returns the contexts that need no shell quoting, or an empty list if the files cannot be read. */
     static List<String> contexts(Kubeconfigs files) {
         try {
             return plain(files.contexts().stream()).toList();
         } catch (IllegalStateException e) {
-            // as for a fleet
+            // Do not print errors during shell startup.
             return List.of();
         }
     }
@@ -92,7 +92,7 @@ public final class KnownNames {
         try {
             return Optional.of(FleetReader.read(file.get().toString(), TextFiles.read(file.get())));
         } catch (IOException | BadArgumentsException e) {
-            // a shell that starts is no place to complain: the next command that needs the fleet says what is wrong
+            // Do not print errors during shell startup. The next command that needs the fleet reports them.
             return Optional.empty();
         }
     }

@@ -8,14 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Shared libraries as {@code --library [NAME=]DIR} names them. */
+/** Parses the shared libraries given as {@code --library [NAME=]DIR}. */
 public final class LibraryFolders {
     private LibraryFolders() {}
 
     /**
-     * The folders by name, in order; without a name, by the folder's own.
+     * Returns the directories by library name, in order. The name defaults to the directory's name.
      *
-     * @throws NotDirectoryException for one that is none
+     * @throws NotDirectoryException if a path is not a directory
      */
     public static Map<String, Path> of(List<String> libraries) throws IOException {
         Map<String, Path> folders = new LinkedHashMap<>();

@@ -4,9 +4,9 @@ import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.RegistrySpec;
 
 /**
- * Signs in to registries with what lies on this machine: a file of the credentials folder; without {@code credentials}
- * in the fleet, whoever is logged in there with {@code docker login}. What is wrong is said as an
- * {@link IllegalStateException} without secrets.
+ * Resolves registry credentials locally. It reads a file in the credentials directory, or falls back to
+ * {@code docker login} if the fleet specifies no {@code credentials}. Errors are thrown as an
+ * {@link IllegalStateException} that contains no secrets.
  */
 record LocalRegistryLogins(DockerLogins docker, CredentialsFolder folder) {
 

@@ -8,7 +8,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** For commands that show all apps or one: its name stands alone, or behind {@code --app} as for other commands. */
+/** The optional app filter of listing commands, given either as a positional argument or with {@code --app}. */
 public final class OneApp {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -22,7 +22,7 @@ public final class OneApp {
             description = "The same as --app. Without it, all apps.")
     private String name;
 
-    /** The app; empty: all. */
+    /** Returns the app, or empty for all apps. */
     public Optional<AppKey> key() {
         if (name != null && option.given()) {
             throw new ParameterException(spec.commandLine(), "two apps: '" + name + "' and that of --app; name one");

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Wrong arguments of a step in the words of a command that does the same: {@code batches} is an option here. */
+/** Rewrites a step's argument errors to use option names, such as {@code --batches} for {@code batches}. */
 public final class OptionProblems {
     private OptionProblems() {}
 
-    /** What is wrong, with the options that this command has. */
+    /** Describes the errors in terms of this command's options. */
     public static String words(BadArgumentsException wrong, CommandSpec command) {
         List<String> problems =
                 wrong.details().stream().map(each -> inOptions(each, command)).toList();
         if (problems.equals(wrong.problems())) {
-            // not about options, such as a file with clusters
+            // The errors do not concern options; they may come from a fleet file, for example.
             return wrong.getMessage();
         }
         return problems.size() == 1

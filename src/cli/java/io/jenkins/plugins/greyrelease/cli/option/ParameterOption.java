@@ -8,19 +8,18 @@ import java.util.Locale;
 import java.util.Set;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** A step's parameter as an option of the command line: {@code maxSurge} is {@code --max-surge}. */
+/** Maps a step parameter to a command-line option: {@code maxSurge} becomes {@code --max-surge}. */
 final class ParameterOption {
-    /** The parameters that are lists of clusters, beside those that {@link FleetOptions} has. */
+    /** The parameters that list clusters, other than those in {@link FleetOptions}. */
     private static final Set<String> CLUSTERS = Set.of("without", "from", "to");
 
     private ParameterOption() {}
 
-    /** What a parameter's option is called. */
     static String name(String parameter) {
         return "--" + parameter.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
     }
 
-    /** Its option, with the parameter's own help; without a value if the parameter is true or false. */
+    /** Creates the option with the parameter's help text. A boolean parameter becomes a flag. */
     static OptionSpec of(Parameter<?> parameter, StepSpec step) {
         OptionSpec.Builder option = OptionSpec.builder(name(parameter.name())).description(help(parameter, step));
         return switch (parameter.type()) {
@@ -53,7 +52,7 @@ final class ParameterOption {
         };
     }
 
-    /** Other parameters that the help names are options here, and a percent sign is the parser's own. */
+    /** Replaces parameter names in the help text with option names, and escapes percent signs for picocli. */
     private static String help(Parameter<?> parameter, StepSpec step) {
         String help = parameter.help();
         for (String other : step.names()) {

@@ -3,7 +3,10 @@ package io.jenkins.plugins.greyrelease.cli.option;
 import io.jenkins.plugins.greyrelease.runtime.Printable;
 import java.io.PrintWriter;
 
-/** Where commands print: whatever clusters and registries say arrives as {@link Printable}. Thread-safe. */
+/**
+ * A writer for command output that sanitizes all text with {@link Printable}, because it may come from clusters or
+ * registries. Thread-safe.
+ */
 public final class PlainOutput extends PrintWriter {
     private final PrintWriter terminal;
 
@@ -12,7 +15,7 @@ public final class PlainOutput extends PrintWriter {
         this.terminal = terminal;
     }
 
-    /** Sends the terminal behind a writer what is for itself, such as where to go on. */
+    /** Writes a terminal control sequence, such as a cursor movement, without sanitizing it. */
     public static void steer(PrintWriter out, String sequence) {
         if (out instanceof PlainOutput plain) {
             plain.flush();

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * User and password of the proxy. Java's settings name the proxy and have no place for them, so they come from the
- * variables in which other commands find it, such as {@code HTTPS_PROXY=http://user:password@proxy:3128}.
+ * Supplies the proxy credentials. Java's proxy settings cannot hold them, so they are read from the conventional
+ * variables, such as {@code HTTPS_PROXY=http://user:password@proxy:3128}.
  */
 public final class ProxyUser extends Authenticator {
     private static final List<String> VARIABLES = List.of("HTTPS_PROXY", "https_proxy", "HTTP_PROXY", "http_proxy");
@@ -27,8 +27,8 @@ public final class ProxyUser extends Authenticator {
     }
 
     /**
-     * Lets Java send the password for https too, if there is one. Must be called before the first HTTP client is made;
-     * a setting that was given to Java stays.
+     * Enables Basic proxy authentication for HTTPS tunnels if credentials are set. Must be called before the first HTTP
+     * client is created. An explicit JVM setting is not overridden.
      */
     public static void allow(Map<String, String> environment) {
         if (System.getProperty(SCHEMES) == null
@@ -60,7 +60,7 @@ public final class ProxyUser extends Authenticator {
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            // a percent sign that stands for itself
+            // The text contains a literal percent sign.
             return text;
         }
     }

@@ -17,11 +17,11 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * What to release and how: an option for each parameter of {@code canaryBatch}, made from what the step declares. With
- * {@code --earlier} those count that {@code rollback} has too.
+ * The release options, generated from the parameters of {@code canaryBatch}. With {@code --earlier}, only those that
+ * {@code rollback} also has apply.
  */
 public final class ReleaseOptions {
-    /** Said by {@link AppOption}, {@link FleetOptions} and {@code grey run} itself. */
+    /** Parameters that {@link AppOption}, {@link FleetOptions} and {@code grey run} itself provide. */
     private static final Set<String> ELSEWHERE = Set.of("app", "namespace", "clusters", "plan");
 
     private static final String NEWEST = "";
@@ -48,7 +48,7 @@ public final class ReleaseOptions {
                             + " has passed.")
     private boolean blueGreen;
 
-    /** Called by the parser with the command that has these options. */
+    /** Called by picocli with the command that includes these options. */
     @Spec(Spec.Target.MIXEE)
     void setSpec(CommandSpec command) {
         spec = command;
@@ -66,17 +66,17 @@ public final class ReleaseOptions {
     }
 
     /**
-     * What is asked for.
+     * Builds the release request.
      *
-     * @param clusters names or {@code label:value}; none: all that run the app
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @param clusters names or {@code label:value} selectors; if empty, all clusters that run the app
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing every invalid argument
      */
     public ReleaseRequest request(List<String> clusters) {
         StepSpec step = step();
         return ReleaseRequest.of(step, arguments(step, clusters));
     }
 
-    /** Whether it is said what to release. */
+    /** Whether any release option was specified. */
     public boolean given() {
         return app.given()
                 || earlier != null
@@ -84,7 +84,7 @@ public final class ReleaseOptions {
                 || options.keySet().stream().anyMatch(name -> given(name) != null);
     }
 
-    /** Which step releases. */
+    /** Returns the step that performs the release. */
     public StepSpec step() {
         boolean back = earlier != null;
         if (back && Stream.of("image", "manifest", "config", "patch").anyMatch(name -> given(name) != null)) {
@@ -101,7 +101,7 @@ public final class ReleaseOptions {
         return chosen;
     }
 
-    /** The arguments of that step, as they were given. */
+    /** Returns the specified options as arguments of the step. */
     public Map<String, Object> arguments(StepSpec step, List<String> clusters) {
         Map<String, Object> arguments = new LinkedHashMap<>();
         arguments.put("app", app.name());
@@ -118,7 +118,7 @@ public final class ReleaseOptions {
         return arguments;
     }
 
-    /** Null if it was not given. */
+    /** Returns null if the option was not specified. */
     private Object given(String parameter) {
         return options.get(parameter).getValue();
     }

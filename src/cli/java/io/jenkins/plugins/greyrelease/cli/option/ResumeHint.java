@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Commands that this one hands on to a person. */
+/** Builds the follow-up command lines that are suggested to the user. */
 public final class ResumeHint {
-    /** Options that say which clusters. */
+    /** The options that select clusters. */
     static final List<String> WHERE = List.of("--fleet", "--context", "--kubeconfig", "--credentials", "--clusters");
 
     private static final List<String> FLEET =
@@ -17,14 +17,14 @@ public final class ResumeHint {
     private static final List<String> KEPT = Stream.concat(WHERE.stream(), Stream.of("--check", "--ask", "--yes"))
             .toList();
 
-    /** Commands that want something else than to go on as planned. */
+    /** The commands that override the release plan. */
     private static final List<String> ORDERS = List.of("promote", "rollback", "abort");
 
     private ResumeHint() {}
 
     /**
-     * Goes on with the release of an app as this command would, in the same clusters and with the same check: one that
-     * took it back or promoted it is to be given again, any other is followed by {@code grey resume}.
+     * Returns the command line that continues this command, with the same clusters and check. A promote, rollback or
+     * abort is repeated; any other command continues with {@code grey resume}.
      */
     public static String goOn(CommandSpec spec, String app) {
         if (ORDERS.contains(spec.name())) {
@@ -38,16 +38,17 @@ public final class ResumeHint {
     }
 
     /**
-     * Goes on with a release alone, whose check was a block of a Jenkinsfile: a person looks instead.
+     * Returns the command line that resumes a release outside its Jenkinsfile. A prompt replaces the Jenkinsfile's
+     * check block.
      *
-     * @param clusters that tell it from other releases of the app; none if there is no other
+     * @param clusters distinguishes the release from other releases of the app; empty if there are none
      */
     public static String resumeAlone(CommandSpec spec, String app, List<String> clusters) {
         return String.join(" ", words(spec, "resume", app, FLEET))
                 + (clusters.isEmpty() ? "" : " --clusters " + quoted(String.join(",", clusters))) + " --ask";
     }
 
-    /** Returns an app to the version before, in the same clusters. */
+    /** Returns the command line that rolls an app back to its previous version in the same clusters. */
     public static String earlier(CommandSpec spec, String app) {
         return String.join(" ", words(spec, "run", app, WHERE)) + " --earlier";
     }
@@ -58,7 +59,7 @@ public final class ResumeHint {
         return words;
     }
 
-    /** The options of this command that select the fleet, for a command that names its own clusters. */
+    /** Returns this command's fleet options, for a command that selects its own clusters. */
     public static List<String> fleet(CommandSpec spec) {
         return given(spec, FLEET);
     }
@@ -76,7 +77,7 @@ public final class ResumeHint {
         return words;
     }
 
-    /** As a shell takes it. */
+    /** Quotes the text for a shell if necessary. */
     public static String quoted(String text) {
         return text.matches("[\\w@%+=:,./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }

@@ -7,23 +7,22 @@ import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** An option for each parameter of a step, for a command that does what the step does. */
+/** Generates one option for each parameter of a step, for a command that runs the step. */
 public final class TaskOptions {
     private final Map<String, OptionSpec> options = new LinkedHashMap<>();
 
-    /** @param others parameters that the command takes in another way */
+    /** @param others parameters to exclude, because the command accepts them in another way */
     public TaskOptions(StepSpec step, Set<String> others) {
         step.parameters().stream()
                 .filter(parameter -> !others.contains(parameter.name()))
                 .forEach(parameter -> options.put(parameter.name(), ParameterOption.of(parameter, step)));
     }
 
-    /** Gives them to the command. */
     public void addTo(CommandSpec command) {
         options.values().forEach(command::addOption);
     }
 
-    /** What was given, by the name of the parameter. */
+    /** Returns the specified values by parameter name. */
     public Map<String, Object> given() {
         Map<String, Object> given = new LinkedHashMap<>();
         options.forEach((name, option) -> {

@@ -5,17 +5,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A line that answers a question: yes or no, and after it a comment, such as {@code n wrong day}.
- *
- * @param yes or no
- * @param comment may be empty
- */
+/** The answer to a prompt: yes or no, followed by an optional comment, as in {@code n wrong day}. */
 public record TerminalAnswer(boolean yes, String comment) {
-    /** There is no more input. */
+    /** The answer assumed at the end of input. */
     public static final TerminalAnswer NONE = new TerminalAnswer(false, "");
 
-    /** Empty: the line is neither a yes nor a no. */
+    /** Returns empty if the line is neither yes nor no. */
     public static Optional<TerminalAnswer> of(String line) {
         String[] words = line.strip().split("\\s+", 2);
         String comment = words.length > 1 ? words[1] : "";

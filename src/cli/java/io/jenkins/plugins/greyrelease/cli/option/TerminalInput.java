@@ -6,12 +6,12 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 
 /**
- * What is typed at this terminal. It ends when a person says so, with Ctrl-D. Where it ends because the terminal is
- * gone, nobody has said anything: this command stops as after Ctrl-C, also where it does not hear the HUP signal, as
- * after {@code disown}.
+ * Terminal input that distinguishes Ctrl-D from a closed terminal. If the terminal is gone, the end of input is not an
+ * answer, and the process stops as it does on Ctrl-C. This also works if the process receives no SIGHUP, as after
+ * {@code disown}.
  */
 final class TerminalInput extends FilterInputStream {
-    /** What ends this command. */
+    /** Terminates this process. */
     private final Runnable leave;
 
     TerminalInput(InputStream in) {

@@ -9,17 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Files that the user names. */
+/** Reads and validates the files that the user specifies. */
 public final class TextFiles {
-    /** More is somebody's mistake, such as an image or a log, and would not fit into memory. */
+    /** A larger file, such as an image or a log, was probably specified by mistake and would not fit into memory. */
     private static final int BIGGEST = 64 << 20;
 
     private TextFiles() {}
 
     /**
-     * The text of a file.
+     * Reads a text file.
      *
-     * @throws FileSystemException if it is none that can be read; the message says which and why
+     * @throws FileSystemException if it cannot be read; the message gives the file and the reason
      */
     public static String read(Path file) throws IOException {
         if (Files.isDirectory(file)) {
@@ -36,7 +36,7 @@ public final class TextFiles {
             plain.initCause(e);
             throw plain;
         } catch (OutOfMemoryError e) {
-            // Only the buffers of this file were being allocated, and they are garbage now.
+            // Safe to catch: only this file's buffers were being allocated, and they are no longer referenced.
             FileSystemException plain = new FileSystemException(file + ": has " + (Files.size(file) >> 20)
                     + " MiB, too much for the memory of this command. Use a smaller file, or raise Java's -Xmx");
             plain.initCause(e);
@@ -44,7 +44,7 @@ public final class TextFiles {
         }
     }
 
-    /** Describes a file error. The JDK's most common ones have only the file name as their message. */
+    /** Describes a file error. The JDK's most common file exceptions have only the file name as their message. */
     public static String describe(FileSystemException failure) {
         if (failure instanceof NoSuchFileException) {
             return failure.getFile() + ": no such file or directory";
@@ -55,10 +55,10 @@ public final class TextFiles {
     }
 
     /**
-     * A Jenkinsfile. Jenkins reads it as UTF-8 and takes a byte-order mark for a part of the first word, so it would
-     * say "No such DSL method" where this command finds nothing wrong.
+     * Reads a Jenkinsfile and warns about an encoding that Jenkins rejects. Jenkins reads UTF-8 and treats a byte-order
+     * mark as part of the first word, so it would fail with "No such DSL method".
      *
-     * @param notes where such a file is remarked upon
+     * @param notes receives the warning
      */
     public static String script(Path file, PrintWriter notes) throws IOException {
         String text = read(file);
@@ -72,9 +72,9 @@ public final class TextFiles {
     }
 
     /**
-     * Makes sure, before any work is done, that a file can be written later.
+     * Verifies, before any work is done, that a file can be written later.
      *
-     * @param file null: none is to be written
+     * @param file null if no file is to be written
      */
     public static void mustBeWritable(Path file) throws IOException {
         if (file == null) {

@@ -12,30 +12,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Lines that a person types as answers, one question after the other. A line that does not answer its question lets it
- * be asked again. At a terminal, what was typed before a question answers nothing.
+ * Reads the user's answers to prompts, one prompt at a time. An invalid answer repeats the prompt. In a terminal, input
+ * typed before a prompt is discarded.
  *
- * <p>Threads: asked from any. One daemon thread reads while somebody is asked; answers are given on it.
+ * <p>May be called from any thread. A daemon thread reads input while a prompt is pending, and completes the futures.
  */
 public final class TypedLines {
     private final BufferedReader in;
     private final Forgetting forgetting;
     private final Queue<Asked<?>> waiting = new ArrayDeque<>();
-    /** The question that was shown last, and still waits for its line. */
+    /** The prompt that is currently shown and waiting for a line. */
     private Asked<?> shown;
-    /** Whether there is a thread, and whether it waits for a line. */
+    /** Whether the reader thread is running. The next field is whether it is waiting for a line. */
     private boolean reading;
 
     private boolean listening;
 
-    /** Throws away what was typed and not read yet. */
+    /** Discards input that was typed but not yet read. */
     interface Forgetting {
         void forget() throws IOException;
     }
 
     private record Asked<T>(Runnable put, Function<String, Optional<T>> read, CompletableFuture<Optional<T>> answer) {
 
-        /** Whether the line answers it; null: no more input. */
+        /** Returns whether the line answers the prompt. A null line means the end of input. */
         boolean take(String line) {
             Optional<T> found = line == null ? Optional.empty() : read.apply(line);
             if (line != null && found.isEmpty()) {
@@ -51,7 +51,7 @@ public final class TypedLines {
         this.forgetting = forgetting;
     }
 
-    /** Typed by a person: what is there before a question is none of its answers. */
+    /** Creates a reader for interactive input, which discards anything typed before a prompt. */
     static TypedLines typed(InputStream in, Forgetting ahead) {
         BufferedReader reader = reader(in);
         return new TypedLines(reader, () -> {
@@ -62,7 +62,9 @@ public final class TypedLines {
         });
     }
 
-    /** From a terminal, if it is one; what a script hands in is there from the beginning, a line for each question. */
+    /**
+     * Creates a reader for a terminal or for piped input. Piped input is never discarded, and has one line per prompt.
+     */
     public static TypedLines of(InputStream in) {
         return in == System.in && Consoles.attended()
                 ? typed(new TerminalInput(in), TypedAhead::forget)
@@ -74,12 +76,12 @@ public final class TypedLines {
     }
 
     /**
-     * Asks.
+     * Queues a prompt.
      *
-     * @param put shows the question, each time that it is asked
-     * @param read what a line means; empty: it is no answer
-     * @return the answer; empty: there is no more input. It fails with an {@link IOException} if nothing can be read;
-     *     cancelling it withdraws the question
+     * @param put shows the prompt, including on each repetition
+     * @param read parses a line, and returns empty if it is not a valid answer
+     * @return the answer, or empty at the end of input. The future fails with an {@link IOException} on a read error.
+     *     Cancelling it withdraws the prompt
      */
     public <T> CompletableFuture<Optional<T>> ask(Runnable put, Function<String, Optional<T>> read) {
         Asked<T> asked = new Asked<>(put, read, new CompletableFuture<>());
@@ -106,7 +108,7 @@ public final class TypedLines {
         show();
     }
 
-    /** The first question, if its turn has come and it was not shown yet. */
+    /** Shows the first prompt if the reader is ready and the prompt has not been shown yet. */
     private synchronized void show() {
         if (listening && waiting.peek() != shown) {
             shown = waiting.peek();
@@ -141,7 +143,7 @@ public final class TypedLines {
         return reading;
     }
 
-    /** The question that the next line answers, or that this one did; null: it was withdrawn. */
+    /** Returns the prompt that the line applies to, or null if the prompt was withdrawn. */
     private synchronized Asked<?> listen(boolean now) {
         listening = now;
         shown = null;

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Who votes in a rehearsal. */
+/** The options that define the voters in a rehearsal. */
 public final class VoteOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
@@ -29,9 +29,9 @@ public final class VoteOptions {
     private String startedBy;
 
     /**
-     * The people; empty: none are named.
+     * Returns the voters, or empty if none are specified.
      *
-     * @throws ParameterException for what is no vote
+     * @throws ParameterException if a vote is invalid
      */
     public Optional<Voters> voters() {
         if (votes.isEmpty()) {
@@ -47,7 +47,7 @@ public final class VoteOptions {
         }
     }
 
-    /** Gives the options again, by name and value; a value may be null. */
+    /** Passes each option's name and value to the consumer. A value may be null. */
     public void replay(BiConsumer<String, String> option) {
         votes.forEach(vote -> option.accept("--vote", vote));
         option.accept("--started-by", startedBy);

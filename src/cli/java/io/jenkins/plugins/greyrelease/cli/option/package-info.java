@@ -1,2 +1,2 @@
-/** Options and answers that several commands take. */
+/** Options and terminal input shared by several commands. */
 package io.jenkins.plugins.greyrelease.cli.option;

@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What {@code manualApproval} can mean where one person runs the pipeline, whom nobody has seen log in.
+ * The limits of {@code manualApproval} when a single, unauthenticated user runs the pipeline.
  *
- * @param person who runs it
- * @param yes whether that person answers for the approvers, by {@code --yes}
+ * @param person the user who runs the pipeline
+ * @param yes whether that user answers for the approvers with {@code --yes}
  */
 record ApprovalLimits(String person, boolean yes) {
 
-    /** @throws RefusedException with every reason why such an approval is for a Jenkins to ask for */
+    /** @throws RefusedException listing every reason why this approval requires Jenkins */
     void check(ManualApprovalArgs args) {
         List<String> problems = new ArrayList<>();
         ApprovalRules rules = args.rules();

@@ -9,16 +9,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds where a shell script ends whatever its commands do: at {@code exit 1}, or at what every shell refuses when it
- * gets there, such as {@code ${params.TAG}}, which Groovy leaves alone in single quotes. What stands in a condition, a
- * loop, a subshell or a pipe is passed over: the shell may not get there, or go on.
+ * Detects shell scripts that always fail, regardless of what their commands do. Examples are {@code exit 1}, and a
+ * substitution that every shell rejects, such as {@code ${params.TAG}}, which Groovy does not expand in single quotes.
+ * Code in conditions, loops, subshells and pipes is skipped, because the shell may not reach it or may continue after
+ * it.
  */
 final class CertainEnd {
     /**
-     * How it ends.
+     * The way in which a script fails.
      *
-     * @param status empty: the shell's own for what it refuses
-     * @param why what the shell says; may be empty
+     * @param status the exit code; empty if the shell uses its own code for a rejected substitution
+     * @param why the shell's error message; may be empty
      */
     record End(OptionalInt status, String why) {}
 
@@ -29,13 +30,13 @@ final class CertainEnd {
     private static final Set<String> CLOSE = Set.of("fi", "done", "esac", "}");
     private static final Set<String> ENDS = Set.of("exit", "exec", "return");
     private static final Pattern STATUS = Pattern.compile("\\s*(\\d{1,3})\\s*($|[;\\n#])");
-    /** Words after which another command begins. */
+    /** Words after which another command starts. */
     private static final Set<String> BETWEEN = Set.of("&&", "||", "{", "then", "else", "do", "!");
 
     private static final Set<String> TESTS = Set.of("[", "[[", "test", "grep", "!");
 
     private final String script;
-    /** Whether there were open quotes before each open parenthesis. */
+    /** For each open parenthesis, whether it appeared inside double quotes. */
     private final Deque<Boolean> subshells = new ArrayDeque<>();
 
     private final StringBuilder word = new StringBuilder();
@@ -45,14 +46,17 @@ final class CertainEnd {
     private boolean tested;
     private boolean unsure;
     private boolean ended;
-    /** Whether this is an {@code exit} that the shell may or may not get to. */
+    /** Whether the current word is an {@code exit} that the shell may or may not reach. */
     private boolean mayHaveEnded;
 
     private CertainEnd(String script) {
         this.script = script;
     }
 
-    /** The end of a script whose commands all succeed; empty if that is its last line, or not certain. */
+    /**
+     * Returns how the script fails even if all its commands succeed, or empty if it runs to completion or the result is
+     * uncertain.
+     */
     static Optional<End> of(String script) {
         return script.strip().equals("false")
                 ? Optional.of(new End(OptionalInt.of(1), ""))
@@ -90,7 +94,10 @@ final class CertainEnd {
         return Optional.empty();
     }
 
-    /** The number after {@code exit}; that of the last command is 0. */
+    /**
+     * Parses the number after {@code exit}. Without a number, the status is that of the last command, which is assumed
+     * to be 0.
+     */
     private Optional<End> status(int after) {
         Matcher status = STATUS.matcher(script).region(after, script.length());
         return status.lookingAt() && !status.group(1).equals("0")
@@ -146,7 +153,7 @@ final class CertainEnd {
         begins = BETWEEN.contains(text);
     }
 
-    /** Passes over a here-document; elsewhere only over the character. */
+    /** Skips a here-document, or only the current character if none starts here. */
     private int afterDocument(int i) {
         Matcher here = HERE.matcher(script).region(i, script.length());
         if (!here.lookingAt()) {

@@ -27,11 +27,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Goes through a Jenkinsfile before it runs for real, in virtual time and without doing anything: commands succeed,
- * people say yes, releases only have their arguments read. So a mistake in the third stage is known before the first.
+ * Dry-runs a Jenkinsfile in virtual time before the real run, so that an error in a late stage is found before the
+ * first stage starts. Commands succeed, approvals pass, and releases only have their arguments validated.
  *
- * <p>Does not check: blocks of releases after their first batch, those of other grey steps beyond what their text
- * shows, and what comes after a command whose answer counts.
+ * <p>Not checked: release blocks after their first batch, the blocks of other grey steps beyond what their source text
+ * shows, and anything after a command whose result the pipeline uses.
  */
 final class DryRun {
     private static final Duration LONGEST = Duration.ofDays(2);
@@ -45,13 +45,13 @@ final class DryRun {
     }
 
     /**
-     * Goes through it.
+     * Performs the dry run.
      *
-     * @param steps of the real run; none of them does anything here
-     * @param options with files that are only read
-     * @throws UsageError if it is wrong in itself, or calls what cannot be done
-     * @throws BadArgumentsException for arguments of a step that are wrong
-     * @throws RefusedException for what a step refuses
+     * @param steps the steps of the real run, which have no side effects here
+     * @param options must have a read-only workspace
+     * @throws UsageError if the Jenkinsfile is invalid or calls an unsupported step
+     * @throws BadArgumentsException if a step has invalid arguments
+     * @throws RefusedException if a step rejects its call
      */
     static void check(String text, String name, RealSteps steps, PipelineOptions options, ApprovalLimits approval) {
         new DryRun(approval).go(text, name, steps, options);
@@ -117,7 +117,7 @@ final class DryRun {
             boolean before = unsure;
             context.run(body, context.scope().with(firstBatch(given)), "", end -> {
                 Optional<Throwable> refusal = end.failure().filter(failure -> refuses(failure) && !unsure);
-                // what follows the release does not depend on commands in its block
+                // Code after the release does not depend on the commands in its block.
                 unsure = before;
                 refusal.ifPresentOrElse(context::fail, () -> context.succeed(result));
             });
@@ -130,7 +130,7 @@ final class DryRun {
                 || failure instanceof RefusedException;
     }
 
-    /** What the block of a release finds in its first batch, as far as the arguments tell. */
+    /** Returns the variables that a release block sees in its first batch, as far as the arguments determine them. */
     private static Map<String, String> firstBatch(Map<String, Object> given) {
         Object cluster =
                 given.get("clusters") instanceof List<?> names && !names.isEmpty() ? names.get(0) : "not known yet";
@@ -142,7 +142,7 @@ final class DryRun {
                 "GREY_IMAGE", String.valueOf(given.getOrDefault("image", "")));
     }
 
-    /** A command that succeeds; where its answer counts, what follows is a guess. */
+    /** A shell command that always succeeds. If the pipeline uses its result, the rest of the dry run is uncertain. */
     private final class Command implements StepHandler {
         private final CallSpec spec;
 

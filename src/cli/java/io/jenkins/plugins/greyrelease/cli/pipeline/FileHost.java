@@ -43,27 +43,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 
-/** The surroundings of a grey step of a Jenkinsfile that runs for real. */
+/** The environment of a grey step in a Jenkinsfile that runs against real clusters. */
 final class FileHost extends StepHost {
     private final RegistryTroubles troubles = new RegistryTroubles(this::log);
     private final Around around;
     private final ReleaseLines lines;
     private volatile ReleaseSpec spec;
-    /** Whether a question stands on the terminal without an answer. */
+    /** Whether an unanswered prompt is shown on the terminal. */
     private volatile boolean open;
 
     /**
-     * What all calls share.
+     * The state shared by all step calls.
      *
-     * @param pipeline where the pipeline runs
+     * @param pipeline the scheduler that runs the pipeline
      * @param releases the engine
-     * @param gate who answers questions
-     * @param approval what people can be asked here
-     * @param begun what was begun in the clusters
+     * @param gate answers prompts
+     * @param approval the limits on approvals
+     * @param begun the releases that the pipeline has started
      * @param tasks runs steps that do not release anything
-     * @param log of the run
-     * @param verbose whether it has each single write of a release
-     * @param report hears of approvals, if somebody wants one
+     * @param verbose whether the log includes every write of a release
+     * @param report records approvals, if a report was requested
      */
     record Around(
             LiveSession session,
@@ -143,7 +142,7 @@ final class FileHost extends StepHost {
         return troubles.of(around.session().registries(), scheduler());
     }
 
-    /** Files are those of this machine. */
+    /** Builds the layers from local files. */
     @Override
     public CompletableFuture<Layers> layers(LayerOrder order) {
         Path folder = Path.of(context().build().workspace().root())
@@ -197,7 +196,10 @@ final class FileHost extends StepHost {
                 .findFirst();
     }
 
-    /** Whoever sits here: whether that is enough for the approvers, {@link ApprovalLimits} has said. */
+    /**
+     * Returns a directory for the terminal user. {@link ApprovalLimits} has already checked that this satisfies the
+     * approval rules.
+     */
     @Override
     public ApproverDirectory people() {
         return new TerminalPeople(
@@ -207,7 +209,7 @@ final class FileHost extends StepHost {
     @Override
     public void show(VoteRequest question) {
         boolean automatic = around.approval().yes();
-        // Every vote shows the question again, so that a person can change it. --yes would answer in an endless loop.
+        // Every vote shows the prompt again, so that the user can change it. --yes would answer in an endless loop.
         if (automatic && approval().approval().waitsForWindow()) {
             return;
         }
@@ -231,7 +233,7 @@ final class FileHost extends StepHost {
         });
     }
 
-    /** What stands on a terminal stays; an answer that comes later is too late. */
+    /** A terminal prompt cannot be removed, so log that an answer is no longer needed. */
     @Override
     public void hide() {
         if (open) {

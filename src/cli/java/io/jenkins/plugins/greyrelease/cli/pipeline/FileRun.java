@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Carries a Jenkinsfile out on real clusters: everything is checked first that can be, then it runs to its end. */
+/** Runs a Jenkinsfile against real clusters, after validating as much as possible in advance. */
 public final class FileRun {
     private static final long LET_GO_SECONDS = 10;
     private static final Set<String> OF_THE_MACHINE = Set.of("PATH", "HOME", "USER", "SHELL");
@@ -61,12 +61,12 @@ public final class FileRun {
     private final StepRegistry steps;
 
     /**
-     * Checks the file; nothing runs yet.
+     * Validates the Jenkinsfile without running it.
      *
-     * @param check whether questions are answered with yes, unasked, and whether the log has each write
-     * @param report written when it has ended or is stopped
-     * @throws UsageError if it is wrong in itself, or calls what cannot be done from here
-     * @throws BadArgumentsException for wrong arguments of its steps, or of the command
+     * @param check provides the {@code --yes} and {@code --verbose} settings
+     * @param report written when the run ends or is stopped
+     * @throws UsageError if the Jenkinsfile is invalid or calls a step that is unsupported outside Jenkins
+     * @throws BadArgumentsException if a step or the command has invalid arguments
      */
     public FileRun(
             CommandSpec spec, FileOptions file, LiveSession session, CheckOptions check, Optional<LiveReport> report)
@@ -101,7 +101,7 @@ public final class FileRun {
                 checked.registry(around.gate()), (step, context, body) -> new FileHost(around, step, context, body)));
     }
 
-    /** With what a Jenkinsfile reads of the machine that it runs on, unless the command says otherwise. */
+    /** Adds the basic environment variables of this machine, unless the command line overrides them. */
     private PipelineOptions surroundings(Workspace files) throws IOException {
         PipelineOptions said = file.surroundings(files);
         Map<String, String> machine = new TreeMap<>(System.getenv());
@@ -118,7 +118,7 @@ public final class FileRun {
                 : new Terminal(System.in, log::say, session.person(), pipeline, leaving);
     }
 
-    /** Runs it to its end, or until Ctrl-C. */
+    /** Runs the pipeline until it ends or the user presses Ctrl-C. */
     public int run() throws IOException {
         log.say(file.name() + " runs for real: commands on this machine, in " + directory
                 + ", whatever agent they are for");
@@ -142,7 +142,7 @@ public final class FileRun {
         }
     }
 
-    /** A timeout gives up on a step that takes long to stop; its release goes on to its safe end all the same. */
+    /** A timeout abandons a step that is slow to stop, but the step's release still continues to a safe state. */
     private void awaitReleases() throws InterruptedException {
         for (StartedReleases.Driven each : begun.driven()) {
             if (!each.release().result().isDone()) {
@@ -199,7 +199,7 @@ public final class FileRun {
         };
     }
 
-    /** Nothing of the pipeline runs any more, and the clusters keep what they have. */
+    /** Stops the pipeline and detaches from its releases. The clusters keep their state. */
     private void letGo() {
         leaving.now();
         pipeline.stop();

@@ -13,11 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The steps of a Jenkinsfile that runs for real, but for those of the plugin. */
+/** The steps available to a Jenkinsfile in a real run, apart from the plugin's own steps. */
 final class RealSteps {
     private static final String NOBODY = "there is no terminal to ask at; run it in one, or give --yes";
     private static final List<String> QUESTIONS = List.of("input", "manualApproval");
-    /** Parameters that name a file or a folder. */
+    /** The path parameter of each file step. */
     private static final Map<String, String> PATHS = Map.of(
             "dir", "path",
             "readFile", "file",
@@ -33,7 +33,7 @@ final class RealSteps {
     private final boolean somebody;
     private final ShellStep shell;
 
-    /** @param somebody whether questions are answered */
+    /** @param somebody whether prompts can be answered */
     RealSteps(List<String> skipped, boolean somebody) {
         this.skipped = skipped;
         this.somebody = somebody;
@@ -46,9 +46,9 @@ final class RealSteps {
     }
 
     /**
-     * The steps.
+     * Builds the step registry.
      *
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException for steps that are not to be left out
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException if a skipped step must not be skipped
      */
     StepRegistry registry(InputGate gate) {
         StepRegistry all = UnsupportedSteps.refuse(CommonSteps.registry(gate).with(shell), skipped);
@@ -61,7 +61,7 @@ final class RealSteps {
         return answered(all);
     }
 
-    /** These steps, in which questions are rejected if nobody can answer them. */
+    /** Makes the prompting steps fail if prompts cannot be answered. */
     StepRegistry answered(StepRegistry all) {
         StepRegistry known = all;
         for (String question : QUESTIONS) {
@@ -73,7 +73,9 @@ final class RealSteps {
         return known;
     }
 
-    /** A step on files, which stays inside of the folder: what its path means on this machine is what it gets. */
+    /**
+     * Confines a file step to the workspace. The path is resolved as on this machine and passed on as a workspace path.
+     */
     private record Inside(StepHandler step, String parameter) implements StepHandler {
         @Override
         public CallSpec spec() {

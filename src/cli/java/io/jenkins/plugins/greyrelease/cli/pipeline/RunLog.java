@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The log of a pipeline that runs for real, a line at a time, with the clock before it. Thread-safe. */
+/** The timestamped log of a real pipeline run. Thread-safe. */
 final class RunLog implements PipelineListener {
 
     private final PrintWriter out;
@@ -20,7 +20,7 @@ final class RunLog implements PipelineListener {
     private final Optional<LiveReport> report;
     private final List<ReleaseLines> releases = new CopyOnWriteArrayList<>();
 
-    /** @param report hears of steps as well */
+    /** @param report also receives step events */
     RunLog(PrintWriter out, Scheduler time, Optional<LiveReport> report) {
         this.out = out;
         this.time = time;
@@ -32,7 +32,7 @@ final class RunLog implements PipelineListener {
         ReleaseLines.print(out, time.now(), line);
     }
 
-    /** The lines of one more release; what they hold back comes before whatever is said next. */
+    /** Creates the log for another release. Its pending lines are flushed before any later output. */
     ReleaseLines release() {
         ReleaseLines lines = new ReleaseLines(time, (at, line) -> ReleaseLines.print(out, at, line));
         releases.add(lines);
@@ -49,7 +49,7 @@ final class RunLog implements PipelineListener {
 
     @Override
     public void stepEnded(String id, StepStatus status, String message) {
-        // what failed says so itself, and the end of the run does
+        // Nothing is logged here, because a failed step and the end of the run already report the failure.
         report.ifPresent(page -> page.stepEnded(id, status));
     }
 

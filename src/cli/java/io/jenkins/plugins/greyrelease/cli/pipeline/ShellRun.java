@@ -20,10 +20,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * One command that runs. What it says goes to a file, which is read while it grows: so nothing waits for it, and what
- * it leaves running in the background holds nothing up.
+ * One running shell command. Its output goes to a file that is tailed, so that no thread blocks on it and its
+ * background processes cannot delay the step.
  *
- * <p>Threads: that of the pipeline; {@link #abandon} from any.
+ * <p>Use on the pipeline thread. {@link #abandon} may be called from any thread.
  */
 final class ShellRun {
     private static final Duration LOOK = Duration.ofMillis(200);
@@ -42,11 +42,11 @@ final class ShellRun {
     private Interruption stopped;
 
     /**
-     * What to run.
+     * The command to run.
      *
-     * @param script with {@code #!} in front, by whatever that names
-     * @param returnStdout whether what it prints is the value of the step, and not logged
-     * @param returnStatus whether the exit code is, and no failure
+     * @param script run by the interpreter in its {@code #!} line, if it has one
+     * @param returnStdout whether the step returns the output instead of logging it
+     * @param returnStatus whether the step returns the exit code instead of failing
      */
     record Wanted(String script, Path directory, boolean returnStdout, boolean returnStatus, String encoding) {}
 
@@ -86,7 +86,7 @@ final class ShellRun {
         return new ShellRun(wanted, context, folder, builder.start(), whenEnded);
     }
 
-    /** Goes on until it ends, however it does. */
+    /** Tails the output until the process exits for any reason. */
     void watch() {
         context.onStop(why -> {
             stopped = why;
@@ -101,13 +101,13 @@ final class ShellRun {
         next = context.scheduler().after(LOOK, this::look);
     }
 
-    /** Asks all of it to end, and makes it after a while. */
+    /** Terminates the process tree, and kills it after a grace period. */
     private void kill() {
         signal(ProcessHandle::destroy);
         context.scheduler().after(UNTIL_KILLED, () -> signal(ProcessHandle::destroyForcibly));
     }
 
-    /** Ends it when nobody hears of it any more: what it wrote goes with this process. */
+    /** Kills the command when its result is no longer needed. Its files are deleted when this process exits. */
     void abandon() {
         kill();
         folder.toFile().deleteOnExit();
@@ -162,7 +162,7 @@ final class ShellRun {
         }
     }
 
-    /** Logs whole lines that are new. */
+    /** Logs new complete lines. */
     private void tail() {
         try (RandomAccessFile log = new RandomAccessFile(folder.resolve("log").toFile(), "r")) {
             log.seek(read);

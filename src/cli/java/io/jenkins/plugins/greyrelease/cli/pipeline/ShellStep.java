@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** {@code sh}, for real: with {@code sh -xe} as Jenkins does it, in the folder and environment of the call. */
+/** The real {@code sh} step. Like Jenkins, it runs {@code sh -xe} in the directory and environment of the call. */
 final class ShellStep implements StepHandler {
     private final CallSpec spec;
     private final Set<ShellRun> running = ConcurrentHashMap.newKeySet();
 
-    /** @param spec as a rehearsal has it */
+    /** @param spec the same call signature as in a rehearsal */
     ShellStep(CallSpec spec) {
         this.spec = spec;
     }
@@ -45,7 +45,7 @@ final class ShellStep implements StepHandler {
         }
     }
 
-    /** Kills running commands: the pipeline has stopped waiting. Thread-safe. */
+    /** Kills the running commands after the pipeline has stopped. Thread-safe. */
     void stop() {
         running.forEach(ShellRun::abandon);
     }

@@ -17,9 +17,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Lets {@code sh} fail where no shell can run the script, such as one with an open quote. The shells of this machine
- * are asked with {@code -n}, so that they run nothing. Where there are none, or another program reads the script, every
- * script is taken to be well formed.
+ * Fails a simulated {@code sh} step whose script no shell could run, for example because of an unclosed quote. Scripts
+ * are checked with the local shells and {@code -n}, so nothing is executed. A script is assumed to be valid if no shell
+ * is installed or it names another interpreter.
  */
 public final class ShellSyntax implements StepAnswers {
     private static final Pattern INTERPRETER = Pattern.compile("#!\\s*(?:\\S*/env\\s+)?(?:\\S*/)?(\\S+)");
@@ -34,12 +34,12 @@ public final class ShellSyntax implements StepAnswers {
         this.found = found;
     }
 
-    /** With no answers of anybody's own. */
+    /** Creates an instance without user-supplied answers. */
     public ShellSyntax() {
         this(NONE, new HashMap<>());
     }
 
-    /** Answers of somebody go before what shells say; what they have said is kept. */
+    /** Returns an instance in which the given answers take precedence. Cached syntax results are shared. */
     public ShellSyntax after(StepAnswers answers) {
         return new ShellSyntax(answers, found);
     }
@@ -63,8 +63,8 @@ public final class ShellSyntax implements StepAnswers {
             return StepAnswer.ASSUMED;
         }
         Optional<String> refusal = any ? refusal(script, "sh", "-n") : Optional.of("");
-        // what only a plain sh refuses may still run: on many machines sh is bash; a script can switch extglob on
-        // itself
+        // A script that only plain sh rejects may still run, because sh is often bash. A script can also enable extglob
+        // itself.
         Optional<String> also = refusal.isEmpty() ? refusal : refusal(script, "bash", "-O", "extglob", "-n");
         if (also.isPresent()) {
             return new StepAnswer(MISUSE, also.get(), Duration.ZERO, null, "bash -n", false);
@@ -81,7 +81,7 @@ public final class ShellSyntax implements StepAnswers {
         return new StepAnswer(0, "", Duration.ZERO, null, why, true);
     }
 
-    /** What a shell has against a script; empty if nothing, or if there is no such shell. */
+    /** Returns the shell's syntax error, or empty if there is none or the shell is not installed. */
     private static Optional<String> refusal(String script, String... command) {
         Process shell;
         try {
@@ -94,7 +94,7 @@ public final class ShellSyntax implements StepAnswers {
         try (OutputStream in = shell.getOutputStream()) {
             in.write((script + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // it has read enough to refuse the rest
+            // The shell has already found an error and closed its input.
         }
         try {
             String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();

@@ -10,16 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What a pipeline has begun in the clusters. Thread-safe. */
+/** Tracks the releases that a pipeline has started. Thread-safe. */
 final class StartedReleases {
     private final Map<String, Driven> driven = new TreeMap<>();
     private final List<ReleaseSpec> open = new ArrayList<>();
-    /** How the last release of an app ended in a cluster that was asked for; refused ones changed nothing. */
+    /**
+     * The status of the last release, by app and cluster. Rejected releases are omitted, because they changed nothing.
+     */
     private final Map<String, Map<String, Status>> ended = new TreeMap<>();
 
     private boolean changed;
 
-    /** A release that this process drives. */
+    /** A release that this process owns. */
     record Driven(ReleaseSpec spec, Release release) {
         String app() {
             return StartedReleases.app(spec);
@@ -43,7 +45,7 @@ final class StartedReleases {
         open.removeIf(left -> app(left).equals(app(spec)) && !Collections.disjoint(left.clusters(), spec.clusters()));
     }
 
-    /** @param spec of a release; none: the step was about something else */
+    /** @param spec empty if the step was not a release */
     synchronized void ended(Optional<ReleaseSpec> spec, Status status) {
         spec.ifPresent(release -> {
             driven.remove(key(release));
@@ -58,14 +60,14 @@ final class StartedReleases {
         changed |= spec.isEmpty() && status != Status.REFUSED;
     }
 
-    /** A release that is paused or unreachable, and that no process drives any more. */
+    /** Records a release that is paused or unreachable and no longer has an owner. */
     synchronized void leftOpen(ReleaseSpec spec) {
         if (open.stream().noneMatch(left -> key(left).equals(key(spec)))) {
             open.add(spec);
         }
     }
 
-    /** Apps that are not everywhere on the version that they were to get. */
+    /** Returns the apps that did not reach their target version in every cluster. */
     synchronized List<String> back() {
         return ended.entrySet().stream()
                 .filter(each -> each.getValue().values().stream().anyMatch(status -> status != Status.SUCCESS))
@@ -73,17 +75,17 @@ final class StartedReleases {
                 .toList();
     }
 
-    /** Whether any cluster may be other than it was. */
+    /** Whether any cluster may have been changed. */
     synchronized boolean changed() {
         return changed;
     }
 
-    /** Releases that are under way in this process. */
+    /** Returns the releases in progress in this process. */
     synchronized List<Driven> driven() {
         return List.copyOf(driven.values());
     }
 
-    /** Releases that are paused or unreachable, and that no process drives. */
+    /** Returns the releases that are paused or unreachable and have no owner. */
     synchronized List<ReleaseSpec> open() {
         return List.copyOf(open);
     }

@@ -9,10 +9,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Asks the person at the terminal, one question after the other; no more input is a no, unless
- * it ends because the terminal was closed and this command with it.
+ * Prompts the user at the terminal, one prompt at a time. End of input counts as no, unless the terminal was closed and
+ * this process is shutting down.
  *
- * <p>Threads: asked from any; answers come by way of the executor.
+ * <p>May be called from any thread. Answers are delivered on the executor.
  */
 final class Terminal implements InputGate {
     private final TypedLines in;
@@ -51,12 +51,12 @@ final class Terminal implements InputGate {
                 });
     }
 
-    /** The input of a terminal that was closed may end before this process hears of it. */
+    /** When the terminal is closed, the input may end before this process receives the signal. */
     private boolean stopped() {
         try {
             return leaving.soon();
         } catch (InterruptedException e) {
-            // nobody interrupts this thread but a machine that is shutting down
+            // This thread is interrupted only during shutdown.
             return true;
         }
     }

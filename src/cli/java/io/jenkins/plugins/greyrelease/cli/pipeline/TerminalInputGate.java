@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Asks the person at the terminal. Virtual time stops meanwhile. */
+/** Prompts the user at the terminal. Virtual time is paused until the user responds. */
 public final class TerminalInputGate implements InputGate, WhenPaused {
     private final TypedLines in;
     private final PrintWriter out;
@@ -40,7 +40,7 @@ public final class TerminalInputGate implements InputGate, WhenPaused {
                 .flatMap(order -> order);
     }
 
-    /** Empty within: to stop here; empty: the line is none of what was offered. */
+    /** The outer optional is empty if the line is not a valid choice. The inner optional is empty for "stop". */
     private static Optional<Optional<Release.Command>> order(String line) {
         return switch (line.strip().toLowerCase(Locale.ROOT)) {
             case "r", "resume" -> Optional.of(Optional.of(Release.Command.RESUME));
@@ -51,7 +51,7 @@ public final class TerminalInputGate implements InputGate, WhenPaused {
         };
     }
 
-    /** @param otherwise what it means that there is no more input */
+    /** @param otherwise the answer that the end of input represents */
     private <T> Optional<T> typed(String question, Function<String, Optional<T>> read, String otherwise) {
         Runnable put = () -> {
             out.print(question);

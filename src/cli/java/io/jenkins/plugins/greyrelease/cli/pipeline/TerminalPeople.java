@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who counts where one person runs the pipeline: that one, if among the approvers, and of a ticket's people, whom Jira
- * has seen log in, those whom the approvers name by their names there or, in Cloud, by their e-mail addresses. Groups
- * are not known.
+ * The approver directory when one user runs the pipeline. That user may vote if listed as an approver. Users
+ * authenticated by Jira may vote in a ticket if listed by their Jira user name or, in Jira Cloud, by e-mail address.
+ * Groups are not supported.
  *
- * @param approvers of what is asked now; empty: anybody
- * @param yes whether whoever runs the pipeline answers for the approvers, by {@code --yes}
+ * @param approvers the approvers of the current request; if empty, anyone
+ * @param yes whether the user answers for the approvers with {@code --yes}
  */
 record TerminalPeople(List<String> approvers, boolean yes) implements ApproverDirectory {
 
@@ -39,7 +39,7 @@ record TerminalPeople(List<String> approvers, boolean yes) implements ApproverDi
         return Optional.empty();
     }
 
-    /** Who runs it can end it anyway. */
+    /** The user who runs the pipeline can always stop it. */
     @Override
     public boolean mayStop(String person) {
         return true;

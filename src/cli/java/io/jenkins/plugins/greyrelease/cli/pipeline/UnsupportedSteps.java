@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Steps that do something in Jenkins alone. A real run never pretends them: it refuses them, or leaves them out. */
+/** Steps that work only in Jenkins. A real run never fakes them: it rejects or skips them. */
 final class UnsupportedSteps {
-    /** Those of Jenkins itself; the others are of plugins. */
+    /** The steps of Jenkins itself. The other unsupported steps come from plugins. */
     private static final List<String> STEPS = List.of(
             "bat",
             "powershell",
@@ -50,11 +50,11 @@ final class UnsupportedSteps {
     private UnsupportedSteps() {}
 
     /**
-     * The steps of a real run.
+     * Returns the steps of a real run.
      *
-     * @param all what a rehearsal knows
-     * @param skipped names of steps that are left out; also such as only some plugin of Jenkins has
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException for a step that is not to be left out
+     * @param all the steps known to a rehearsal
+     * @param skipped the names of steps to skip, which may include steps of unknown Jenkins plugins
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException if a step must not be skipped
      */
     static StepRegistry refuse(StepRegistry all, List<String> skipped) {
         Problems problems = new Problems();
@@ -100,7 +100,7 @@ final class UnsupportedSteps {
                 context.position(), spec.name() + ": " + spec.refusal().orElseThrow());
     }
 
-    /** Found in the text before anything runs, mostly; where not, at its turn. */
+    /** A rejected step. It is usually detected in the source before the run starts, and otherwise fails when called. */
     record Refused(CallSpec spec) implements StepHandler {
         @Override
         public void start(StepContext context, Map<String, Object> args, StepBody body) {
@@ -108,7 +108,10 @@ final class UnsupportedSteps {
         }
     }
 
-    /** That of a Declarative Pipeline, which nobody wrote, means the files that are there. */
+    /**
+     * Accepts only {@code checkout scm}, which a Declarative Pipeline calls implicitly, and uses the local files as
+     * they are.
+     */
     private record OwnFiles(CallSpec spec) implements StepHandler {
         @Override
         public void start(StepContext context, Map<String, Object> args, StepBody body) {
@@ -121,7 +124,7 @@ final class UnsupportedSteps {
             context.succeed(revision(Path.of(context.build().workspace().root())));
         }
 
-        /** What Jenkins says of a checkout, as far as the folder tells it. */
+        /** Returns the variables that Jenkins sets for a checkout, as far as the local directory provides them. */
         private static Map<String, String> revision(Path folder) {
             Checkout git = Checkout.of(folder);
             Map<String, String> known = new TreeMap<>(Map.of("GIT_COMMIT", git.revision(), "GIT_URL", git.source()));
@@ -130,7 +133,7 @@ final class UnsupportedSteps {
         }
     }
 
-    /** The section {@code tools} of a Declarative Pipeline. */
+    /** The {@code tools} section of a Declarative Pipeline. */
     private record OwnTools(CallSpec spec) implements StepHandler {
 
         @Override
@@ -141,7 +144,7 @@ final class UnsupportedSteps {
         }
     }
 
-    /** Does nothing; a block runs without what the step puts around it. */
+    /** A skipped step. Its block, if any, runs without the step's wrapping. */
     private record LeftOut(CallSpec spec) implements StepHandler {
         @Override
         public void start(StepContext context, Map<String, Object> args, StepBody body) {

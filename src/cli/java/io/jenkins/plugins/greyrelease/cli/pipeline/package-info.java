@@ -1,2 +1,2 @@
-/** {@code grey run} of a Jenkinsfile over real clusters. */
+/** Runs a Jenkinsfile against real clusters for {@code grey run}. */
 package io.jenkins.plugins.greyrelease.cli.pipeline;

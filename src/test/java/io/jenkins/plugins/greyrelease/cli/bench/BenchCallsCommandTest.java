@@ -10,12 +10,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a release asks of the API servers, counted. */
+/** Checks the number of API server calls that a release makes. */
 class BenchCallsCommandTest {
     @TempDir
     private Path dir;
 
-    /** Cells of the line of a cluster and phase. */
+    /** Returns the cells of the table row for a cluster and phase. */
     private static List<String> line(String out, String cluster, String phase) {
         return out.lines()
                 .filter(line -> line.startsWith(cluster + " ") && line.contains(" " + phase + " "))
@@ -29,16 +29,16 @@ class BenchCallsCommandTest {
     }
 
     /**
-     * Two slices of at most 25 % of ten, three pods, make a batch of four or five: each is a write that adds pods and
-     * one that takes as many away, and the last one says that the batch was reached. The first batch takes the lock,
-     * makes the canary, and has one slice.
+     * A batch of four or five pods takes two slices of at most three pods (25 % of ten). Each slice is one write that
+     * adds pods and one that removes as many, and the last write marks the batch as reached. The first batch takes the
+     * lock, creates the canary and has one slice.
      */
     @Test
     void aBatchIsFourWritesAtMostAndNothingIsPolledWhileAnApprovalIsWaitedFor() {
         Shell shell = new Shell(dir);
         assertThat(shell.grey("bench", "calls", "--count", "3", "--wait", "10")).isEqualTo(ExitCodes.OK);
         for (String cluster : List.of("cluster-1", "cluster-2", "cluster-3")) {
-            // a cluster whose turn comes is locked before its first batch
+            // A cluster is locked before its first batch.
             int locked = changes(shell.out(), cluster, "preflight");
             assertThat(locked).isLessThanOrEqualTo(1);
             assertThat(locked + changes(shell.out(), cluster, "batch 1")).isEqualTo(4);
@@ -46,10 +46,10 @@ class BenchCallsCommandTest {
             assertThat(changes(shell.out(), cluster, "batch 3")).isEqualTo(4);
             assertThat(changes(shell.out(), cluster, "end")).isBetween(8, 12);
         }
-        // one in the ten minutes of each approval: the record gets its last lines a moment after the batch
+        // One read per ten-minute approval, because the record gets its last lines just after the batch.
         assertThat(shell.out()).contains(": 0.1 reads and ").contains(" a minute, 0 changes.");
         double renewals = Double.parseDouble(shell.out().replaceFirst("(?s).*reads and ([\\d.]+) lease.*", "$1"));
-        // one lease for each cluster that has begun and not ended, two at most: the one that is released, the next one
+        // At most two Leases are renewed: those of the current and the next cluster.
         assertThat(renewals).isBetween(5.0, 13.0);
     }
 }

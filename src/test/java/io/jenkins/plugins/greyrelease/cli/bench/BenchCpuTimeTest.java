@@ -8,7 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 class BenchCpuTimeTest {
-    /** Such as that of an engine that is closed just now. */
+    /** An example is a thread of an engine that is being closed. */
     @Test
     void aThreadThatEndsMeanwhileTakesNothingFromTheOthers() throws InterruptedException {
         CountDownLatch worked = new CountDownLatch(1);

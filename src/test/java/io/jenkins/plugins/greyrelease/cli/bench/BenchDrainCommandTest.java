@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How near the rounds of a drain come to the fewest there can be. */
+/** Checks how close drain plans come to the lower bound of rounds. */
 class BenchDrainCommandTest {
     @TempDir
     private Path dir;

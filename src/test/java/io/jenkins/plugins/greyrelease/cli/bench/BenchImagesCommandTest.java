@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What copying an image to every data centre costs. */
+/** Tests the benchmark that copies an image to every data centre. */
 class BenchImagesCommandTest {
     @TempDir
     private Path dir;

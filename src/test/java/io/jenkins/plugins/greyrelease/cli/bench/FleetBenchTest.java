@@ -28,14 +28,14 @@ class FleetBenchTest {
         FleetBench bench = new FleetBench(new Size(5, 2, 2));
         FleetWaves waves = new FleetWaves(bench, List.of(2, 3), "rest");
         Duration took = waves.release(List.of("app-0", "app-1"));
-        // one of two clusters at once, then two of three: four turns of pods that are available after 2 s
+        // The waves run one of two clusters at a time, then two of three. That is four turns of at least 2 s each.
         assertThat(waves.podsOf("app-0")).isGreaterThan(Duration.ofSeconds(8));
         assertThat(took).isBetween(waves.podsOf("app-0"), waves.podsOf("app-0").multipliedBy(2));
         assertThat(bench.calls()).isPositive();
         assertThat(bench.mostWatches()).isPositive();
     }
 
-    /** The next process has proof that the one before has died, and need not wait for its Leases to expire. */
+    /** The next process can prove that its predecessor has died, so it need not wait for the Leases to expire. */
     @Test
     void releasesGoOnAtOnceWhenTheirProcessIsStartedAgain() {
         FleetBench bench = new FleetBench(new Size(2, 3, 2));

@@ -16,11 +16,14 @@ import org.junit.jupiter.api.Test;
 
 class LoadTrialTest {
     private static final ScalingRules RULES = ScalingRules.within(3, 30);
-    /** Quiet, a rise by half over 4 minutes, a flood of three times at minute 10, and back at minute 13. */
+    /**
+     * Steady load, a 50 % ramp over 4 minutes, a spike to 3x at minute 10, and a return to the initial load at minute
+     * 13.
+     */
     private static final LoadTrace LOAD =
             trace(0, 480, 180, 480, 420, 720, 600, 720, 615, 1440, 780, 1440, 795, 480, 1500, 480);
 
-    /** Seconds and loads, in turns. */
+    /** Takes alternating seconds and loads. */
     private static LoadTrace trace(double... points) {
         Map<Duration, Double> loads = new HashMap<>();
         for (int i = 0; i < points.length; i += 2) {
@@ -82,7 +85,7 @@ class LoadTrialTest {
         assertThat(trial(Scaler.GREY)).isEqualTo(trial(Scaler.GREY));
     }
 
-    /** A step, the seconds since the last one that it has to keep away from, and whether the load was a flood. */
+    /** A replica change, the seconds since its cooldown started, and whether the load exceeded the panic threshold. */
     private record Step(Look look, long since, boolean flood) {}
 
     private static List<Step> steps(List<Look> looks, boolean up) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code grey run --report}, however the release ends. Each test has an app of its own. */
+/** Tests {@code grey run --report} for each way in which a release can end. Each test has its own app. */
 class LiveReportTest {
     private static ServedClusters clusters;
 
@@ -61,7 +61,7 @@ class LiveReportTest {
         return new Running("| it runs", run(app, "--check", "echo it runs; exec sleep 300", "--report", report(app)));
     }
 
-    /** What stands above everything that needs scrolling. */
+    /** Returns the banner at the top of the report. */
     private String banner(String app) throws IOException {
         return shell.read(app + ".html").replaceFirst("(?s).*<header", "").replaceFirst("(?s)<dl.*", "");
     }

@@ -20,11 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a person reads while a release runs at a terminal. */
+/** Tests the terminal log of a running release. */
 class ReleaseLinesTest {
     private final List<String> lines = new ArrayList<>();
 
-    /** Releases an app of three pods in three batches, whose checks take so long, and logs what happens. */
+    /** Releases an app of three pods in three batches with checks of the given duration, and captures the log. */
     private Rig release(Duration check, String... clusters) {
         Rig rig = new Rig(40, clusters).app("cart", 3).settled();
         rig.judge = batch -> {

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** {@code grey status}, {@code grey history} and {@code grey images}, with the rights of the example and no others. */
+/** Tests {@code grey status}, {@code grey history} and {@code grey images} with only the example RBAC rules. */
 class StatusRightsTest {
     private final Rig rig = new Rig(5, "gd9-a").app("cart", 2).settled();
 
@@ -57,7 +57,7 @@ class StatusRightsTest {
         return new FleetWatch(new Fleet(List.of(member)), app, rig.time);
     }
 
-    /** As the fleet names it where it names namespaces; without them, all are looked at. */
+    /** Restricts the cluster to one namespace, as a fleet can. Otherwise, all namespaces would be read. */
     private static FleetMember inNamespace(FleetMember member) {
         ClusterSpec all = member.spec();
         ClusterSpec one =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two releases whose checks run, as a terminal and a program get them. */
+/** Tests the text and JSON status of two releases whose checks are running. */
 class StatusTextTest {
     private final Rig rig =
             new Rig(60, "gd9-a", "gd9-b").app("cart", 4).app("pay", 2).settled();
@@ -67,7 +67,7 @@ class StatusTextTest {
         return StatusText.fitting(clusters, List.of(), rig.time.now(), release -> "grey resume", rows, 100);
     }
 
-    /** A command that is broken in two does something else when it is copied into a shell. */
+    /** A wrapped command would behave differently when pasted into a shell. */
     @Test
     void aCommandStaysOneLine() {
         rig.time.advance(Duration.ofMinutes(1));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rehearsals of autoscalers, and what {@code --load} makes of them. */
+/** Tests rehearsals with autoscalers, and the effect of {@code --load}. */
 class AutoscaledRehearsalTest {
     @TempDir
     private Path dir;
@@ -29,7 +29,7 @@ class AutoscaledRehearsalTest {
             """.formatted(policy));
     }
 
-    /** The numbers of pods wanted, one after the other. */
+    /** Returns the successive desired replica counts. */
     private List<String> wanted() throws IOException {
         return shell.read("trace.txt")
                 .lines()

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a user can get wrong: one clear message, exit code 2, nothing changed, no stack trace. */
+/** Tests that invalid input gives one clear message and exit code 2, with no changes and no stack trace. */
 class BadInputTest {
     private static final String RELEASE =
             "canaryBatch(app: '%s', namespace: 'shop', image: 'r/cart:2', clusters: ['%s']," + " batches: %s) { }\n";
@@ -44,7 +44,7 @@ class BadInputTest {
         return RELEASE.formatted(app, cluster, batches);
     }
 
-    /** Refused before the rehearsal began: one message on stderr, nothing else, and no report. */
+    /** Asserts a rejection before the rehearsal starts, with one message on stderr and no other output. */
     private void refusedAtOnce(String message, String... args) {
         assertThat(shell.grey(args)).as(shell.err()).isEqualTo(ExitCodes.BAD_INPUT);
         assertThat(shell.out()).isEmpty();
@@ -67,7 +67,7 @@ class BadInputTest {
         assertThat(shell.path("r.html")).doesNotExist();
     }
 
-    /** Refused by a step of the pipeline, with its place: no pod came or went in any cluster. */
+    /** Asserts a rejection by a pipeline step, with its source position and without any new pods. */
     private void refusedByTheStep(String message, String jenkinsfile, String... more) throws IOException {
         String file = shell.file("Jenkinsfile", jenkinsfile);
         String[] args = java.util.Arrays.copyOf(more, more.length + 1);
@@ -108,7 +108,7 @@ class BadInputTest {
         refusedAtOnceWith("no such file", "--manifests", "/nowhere/m.yaml");
     }
 
-    /** A Jenkins runs what stands before it, too. */
+    /** Jenkins also runs the steps that precede the misspelled step. */
     @Test
     void aMisspeltStepOfJenkinsIsRefusedWhenTheRunGetsThere() throws IOException {
         assertThat(shell.grey("rehearse", shell.file("Jenkinsfile", "echo 'x'\nnode {\n  ehco 'x'\n}\n")))

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code docker login} leaves behind, in its several forms. */
+/** Tests the various formats in which {@code docker login} stores credentials. */
 class DockerLoginsTest {
     private static final String SECRET = "pass:word-of-the-robot";
 
@@ -58,7 +58,7 @@ class DockerLoginsTest {
                 .contains(new ServiceLogin.Basic("ada", SECRET));
     }
 
-    /** As 'az acr login' does: a user without a password, and a token (BuildKit, session/auth/authprovider). */
+    /** 'az acr login' stores a user without a password, plus a token (see BuildKit, session/auth/authprovider). */
     @Test
     void aTokenThatGetsOthersIsFoundInsteadOfAPassword() throws IOException {
         String user = auth("00000000-0000-0000-0000-000000000000:");

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code examples/extension}, compiled against this product and added to it. */
+/** Compiles {@code examples/extension} against this product and loads it. */
 class ExampleExtensionTest {
     private static final Path SOURCES = Path.of("examples/extension/src/main");
     private static final Instant BEGIN = Instant.parse("2026-12-20T10:15:00Z");
@@ -96,7 +96,7 @@ class ExampleExtensionTest {
         return ExtensionJars.of(Map.of(ExtensionJars.FOLDER, jars.toString()));
     }
 
-    /** 2 requests a second for each pod, in the form of Graphite's documentation ("Render URL API", JSON). */
+    /** Returns 2 requests per second for each pod, in the JSON format of Graphite's "Render URL API" documentation. */
     private static HttpReply graphite(HttpCall call) {
         ArrayNode answer = new ObjectMapper().createArrayNode();
         long seconds = Long.parseLong(call.query().get("until"))

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs what the manual (README and the pages under docs) and the examples show, from the files themselves. */
+/** Runs the commands and pipelines from the manual (README and the pages under docs) and from the example files. */
 class ExamplesTest {
     private static final String BASE_IMAGE = "base-image.Jenkinsfile";
     private static final Path README = Path.of("README.md");
     private static final Path DOCS = Path.of("docs");
-    /** Its Jenkinsfiles are whole ones; those of the other pages are parts. */
+    /** This page has complete Jenkinsfiles. The other pages have only fragments. */
     private static final Path RELEASES = DOCS.resolve("releases.md");
 
     private static final Path PIPELINES = Path.of("examples/pipelines");
@@ -56,7 +56,7 @@ class ExamplesTest {
         }
     }
 
-    /** Serves the example's clusters from the first command on that needs them. */
+    /** Starts serving the example clusters on first use. */
     private static String kubeconfig() {
         try {
             if (clusters == null) {
@@ -69,7 +69,7 @@ class ExamplesTest {
         }
     }
 
-    /** README and all pages under docs, one after the other. */
+    /** Returns README and all pages under docs, concatenated. */
     private static String manual() throws IOException {
         StringBuilder text = new StringBuilder(Files.readString(README));
         try (Stream<Path> pages = Files.list(DOCS)) {
@@ -94,18 +94,18 @@ class ExamplesTest {
                 .flatMap(String::lines)
                 .filter(line -> line.startsWith("./grey "))
                 .map(line -> line.replaceFirst("\\s+#.*", ""))
-                // these two work until they are stopped: SimulateCommandTest and AutoscaleCommandTest run them
+                // These run until stopped. SimulateCommandTest and AutoscaleCommandTest cover them.
                 .filter(line -> !line.startsWith("./grey simulate ") && !line.startsWith("./grey autoscale "))
-                // need a Prometheus: GateCommandTest and CapacityAdviceRunTest have one
+                // These need Prometheus. GateCommandTest and CapacityAdviceRunTest cover them.
                 .filter(line -> !line.startsWith("./grey gate ") && !line.startsWith("./grey capacity "))
-                // take minutes: ReleaseBenchTest and FleetBenchTest measure less of the same
+                // These take minutes. ReleaseBenchTest and FleetBenchTest run smaller versions.
                 .filter(line -> !line.startsWith("./grey bench release") && !line.startsWith("./grey bench fleet"))
-                // the size changes only how long it takes
+                // The size affects only the duration.
                 .map(line -> line.equals("./grey bench images") ? line + " --size 4" : line)
                 .distinct();
     }
 
-    /** Those that no command of the manual runs. */
+    /** Returns the example pipelines that no command in the manual runs. */
     static Stream<Path> pipelines() throws IOException {
         String manual = manual();
         try (Stream<Path> files = Files.list(PIPELINES)) {
@@ -232,13 +232,13 @@ class ExamplesTest {
                             || file.equals(FLEET.resolve("load.csv").toString())
                             || file.equals(FLEET.resolve("autoscale.yaml").toString())
                             || file.startsWith(FLEET.resolve("manifests") + "/")
-                            // RoleTest holds these against what the steps do
+                            // RoleTest checks these against the calls that the steps make.
                             || file.startsWith("examples/rbac/")
-                            // ProxyExamplesTest runs them
+                            // ProxyExamplesTest runs these.
                             || file.startsWith("examples/traffic/")
-                            // ExampleExtensionTest builds and runs it
+                            // ExampleExtensionTest builds and runs this.
                             || file.startsWith("examples/extension/")
-                            // read by DefinitionReaderTest, and by the example of a Dockerfile
+                            // Read by DefinitionReaderTest and by the Dockerfile example.
                             || file.startsWith("examples/images/"));
         }
     }

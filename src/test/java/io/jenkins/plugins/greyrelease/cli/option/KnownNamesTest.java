@@ -33,7 +33,7 @@ class KnownNamesTest {
         assertThat(KnownNames.contexts(new Kubeconfigs(List.of(bad)))).isEmpty();
     }
 
-    /** A shell would run the second one, which somebody else may have written. */
+    /** A shell would execute the second name, which may come from an untrusted kubeconfig. */
     @Test
     void areThoseThatNeedNoQuotesInAShell() throws IOException {
         Path config = Files.writeString(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands on clusters that are behind HTTP, as real ones are. Each test has an app of its own. */
+/** Tests commands against clusters that are served over HTTP, like real clusters. Each test has its own app. */
 @Order(1)
 class LiveCommandsTest {
     private static ServedClusters clusters;
@@ -87,7 +87,7 @@ class LiveCommandsTest {
         assertThat(shell.out()).contains("nothing is under way");
 
         List<String> words = new ArrayList<>(List.of(words("run --app shop/cart --image cart:2 --batches 1,rest")));
-        // in bold
+        // The check prints bold escape sequences.
         words.addAll(List.of(
                 "--check", "printf \"\\033[1m$GREY_CLUSTER\\033[0m has batch $GREY_BATCH of $GREY_BATCHES\\n\""));
         assertThat(shell.grey(words.toArray(String[]::new)))

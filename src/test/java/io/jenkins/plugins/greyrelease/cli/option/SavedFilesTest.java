@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jenkinsfiles as editors save them. */
+/** Tests Jenkinsfiles in the encodings and line endings that editors produce. */
 class SavedFilesTest {
     private static final String PIPELINE =
             "echo 'café'\r\ncanaryBatch(app: 'web', image: 'shop/web:2', clusters: ['a'], batches: ['rest']) { }\r\n";

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jenkinsfiles that release more than once. */
+/** Tests Jenkinsfiles that contain several releases. */
 class SeveralReleasesTest {
     private static final String RELEASE = "canaryBatch(app: '%s', namespace: '%s', image: 'r/%s:%s', clusters: ['a'],"
             + " batches: [1, 'rest'], maxUnavailable: %s) { %s }\n";

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jenkinsfiles that run for real, on clusters behind HTTP. Each test has an app of its own. */
+/** Tests real runs of Jenkinsfiles against clusters served over HTTP. Each test has its own app. */
 class FileRunTest {
     private static ServedClusters clusters;
 
@@ -187,7 +187,7 @@ class FileRunTest {
         assertThat(shell.out()).contains("goes on with release").endsWith("released\n");
     }
 
-    /** As the command that was interrupted leaves them: nobody may come back to it for days. */
+    /** Nodes must not stay cordoned, because it may be days before anyone reruns the interrupted command. */
     @Test
     void ctrlCLetsTheNodesOfAMaintenanceTakePodsAgain() throws Exception {
         String file = "try {\n"
@@ -205,7 +205,7 @@ class FileRunTest {
         assertThat(code.get(LastResort.MINUTES, TimeUnit.MINUTES)).isEqualTo(ExitCodes.ABORTED);
         assertThat(said.toString()).contains("grey: nodeMaintenance: stopped by", "[gd9-a-node-1] take pods again");
         assertThat(dir.resolve("after")).doesNotExist();
-        // a node that had stayed cordoned would be left out
+        // A node that had stayed cordoned would be skipped.
         assertThat(run(
                         inNode("nodeMaintenance(cluster: 'gd9-a', nodes: 'gd9-a-node-1', reboots: false) { sh"
                                 + " 'true' }"),
@@ -215,7 +215,7 @@ class FileRunTest {
         assertThat(shell.out()).contains("round 1 of 1: cordons gd9-a-node-1").doesNotContain("goes on with");
     }
 
-    /** The time has to be up after the command has begun, however long that takes on a busy machine. */
+    /** The timeout must expire after the command has started, however long that takes on a busy machine. */
     @Test
     void aTimeoutKillsTheCommandAndWhatItStarted() throws IOException {
         String child = "(trap 'touch told; exit' TERM; touch begun; sleep 300 & wait) &";

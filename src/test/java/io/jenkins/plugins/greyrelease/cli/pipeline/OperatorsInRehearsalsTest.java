@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** People who steer a rehearsed release, on the real engine. */
+/** Tests operator commands during a rehearsed release, with the real engine. */
 class OperatorsInRehearsalsTest {
     private static final String RELEASE = "canaryBatch(app: 'cart', image: 'r/cart:2', clusters: ['a', 'b'],"
             + " batches: [1, 2, 'rest'], onFailure: 'pause') { sleep 60 }\n";

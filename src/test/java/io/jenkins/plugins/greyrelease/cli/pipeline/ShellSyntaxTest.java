@@ -108,7 +108,7 @@ class ShellSyntaxTest {
         StepAnswer answer = shells.find("sh", "a=(1 2)");
         assertThat(answer.assumed()).isTrue();
         assertThat(answer.exitCode()).isZero();
-        // where sh is bash itself, there is nothing to say
+        // Check only the prefix, because there is no bash note on a machine where sh is bash.
         assertThat(answer.source()).startsWith("assumed");
     }
 
