@@ -18,13 +18,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Takes the pods of one app off the nodes of a round: as many at a time as may go, claimed before they are evicted
- * where the app is a Deployment, see {@link DrainReservation}. One thing is under way at a time.
+ * Evicts one app's pods from the nodes of a round, as many at a time as are allowed. For a Deployment, the pods are
+ * reserved before they are evicted, see {@link DrainReservation}. Only one operation is in progress at a time.
  *
- * <p>Threads: everything on the maintenance's own executor.
+ * <p>Runs on the maintenance's serial executor.
  */
 final class AppDrain {
-    /** So long a claim is held at most: a ReplicaSet that cannot make pods is no reason to hold a release up. */
+    /** Limits how long a reservation is held, so that a ReplicaSet that cannot create pods does not block a release. */
     private static final Duration LONGEST_CLAIM = Duration.ofMinutes(5);
 
     private final String app;
@@ -45,30 +45,30 @@ final class AppDrain {
         this.backoff = new Backoff(setting.ids(), Duration.ofSeconds(1), Duration.ofSeconds(10));
     }
 
-    /** Why its pods are still there, in words; empty if nothing holds them. */
+    /** Returns the reason why pods remain, or an empty string if nothing blocks them. */
     String standing() {
         return standing;
     }
 
-    /** How many of its pods were evicted. */
+    /** Returns the number of pods evicted so far. */
     int total() {
         return total;
     }
 
-    /** Whether nothing is under way and nothing claimed. */
+    /** Whether no operation is in progress and no reservation is held. */
     boolean idle() {
         return !busy && !claimed;
     }
 
-    /** Evicts no more, and gives the claim back. */
+    /** Stops evicting and releases the reservation. */
     void stop() {
         stopping = true;
     }
 
     /**
-     * Looks what can be done now.
+     * Starts the next possible action.
      *
-     * @param waiting pods of the app on the round's nodes
+     * @param waiting the app's pods on the round's nodes
      */
     void look(DrainSnapshot objects, List<Pod> waiting) {
         if (busy) {
@@ -108,14 +108,17 @@ final class AppDrain {
                 : app + " has " + slack.certain() + " available pods and must keep " + slack.floor() + who;
     }
 
-    /** Pods of a StatefulSet, a bare ReplicaSet, a Job: the usual share of them, and nobody to agree with. */
+    /**
+     * Evicts pods of a StatefulSet, bare ReplicaSet or Job, up to the usual share. No reservation is needed, because no
+     * release competes for them.
+     */
     private void evictOthers(DrainSnapshot objects, List<Pod> left) {
         if (JenkinsAgents.are(app)) {
             standing = "builds run there; a drain waits until they are through";
             return;
         }
         if (objects.of(app).stream().anyMatch(each -> wasEvicted(each) && !DrainedPods.leaving(each))) {
-            // what is seen is older than the last eviction; news of it comes
+            // The snapshot predates the last eviction. A watch event will follow.
             return;
         }
         int floor = objects.wanted(app) - Math.max(1, objects.atOnce(app));
@@ -136,7 +139,7 @@ final class AppDrain {
         return evicted.contains(pod.getMetadata().getUid());
     }
 
-    /** Those that are not available anyway, and as many others as may go. */
+    /** Selects all unavailable pods, and as many available pods as may be evicted. */
     private static List<Pod> going(List<Pod> left, int spare) {
         List<Pod> going = new ArrayList<>(unready(left));
         left.stream().filter(DrainedPods::ready).limit(spare).forEach(going::add);
@@ -172,7 +175,10 @@ final class AppDrain {
                 .whenComplete((done, failure) -> over(failure));
     }
 
-    /** The last look, with every claim in its place: the canary may be new, and the release may have been first. */
+    /**
+     * Checks again once all reservations are written, because a canary may have appeared or a release may have acted
+     * first.
+     */
     private CompletableFuture<Void> verified(
             EvictablePods.Sides after, int atOnce, DrainReservation claim, List<Pod> going) {
         EvictablePods slack = EvictablePods.of(after, atOnce, setting.id());
@@ -221,7 +227,7 @@ final class AppDrain {
                         setting.serial());
     }
 
-    /** Whatever came back: look again after a while, or when there is news. */
+    /** Schedules the next reconcile: immediately after success, or with backoff after a failure. */
     private void over(Throwable failure) {
         setting.serial().execute(() -> {
             busy = false;
@@ -238,7 +244,8 @@ final class AppDrain {
     }
 
     /**
-     * The ReplicaSets have as many pods as they want, without those that were evicted: their controller has seen it.
+     * Releases the reservation once the ReplicaSets have created replacements for the evicted pods, which proves that
+     * their controller has seen the evictions.
      */
     private void giveBackIfMade(DrainSnapshot objects) {
         boolean made = objects.sides(app)
@@ -269,7 +276,7 @@ final class AppDrain {
         });
     }
 
-    /** Removes this maintenance's reservations from both Deployments, also those of an earlier process. */
+    /** Removes this maintenance's reservations from both Deployments, including those of an earlier process. */
     private CompletableFuture<Void> giveBack(String namespace, String name) {
         return EvictablePodsReader.of(setting.cluster(), namespace, name)
                 .thenCompose(sides -> sides.isEmpty()
@@ -286,7 +293,7 @@ final class AppDrain {
         return ours ? write(deployment, DrainReservation.off(deployment)) : nothing();
     }
 
-    /** A claim that a process before this one left is taken up, to be given back in time. */
+    /** Adopts a reservation left by an earlier process, so that it is released promptly. */
     void takeUp() {
         claimed = true;
         claimedAt = setting.elapsed();

@@ -4,26 +4,26 @@ package io.jenkins.plugins.greyrelease.disruption;
  * An app with too many of its pods on one rack.
  *
  * @param app {@code shop/cart} for a Deployment, {@code shop/StatefulSet/db} for another controller
- * @param pods that have a node
- * @param rack where most of them are
- * @param there how many
- * @param unknown how many are on nodes without the label
- * @param missing what keeps them from being spread
- * @param state what else is going on with the app, in words; empty: nothing
+ * @param pods the number of scheduled pods
+ * @param rack the rack with the most pods
+ * @param there the number of pods on that rack
+ * @param unknown the number of pods on nodes without the rack label
+ * @param missing the reason why the pods are not spread
+ * @param state a note on the app's current state; may be empty
  */
 public record CrowdedApp(String app, int pods, String rack, int there, int unknown, Missing missing, String state) {
 
-    /** What keeps pods from being spread. */
+    /** The reason why pods are not spread. */
     public enum Missing {
-        /** Nothing says that they shall be. */
+        /** The app has no topology spread constraint. */
         CONSTRAINT,
-        /** They have the constraint, and stand as they do since they were placed when things were otherwise. */
+        /** The app has the constraint, but its pods were scheduled under different conditions. */
         PLACEMENT,
-        /** No other rack, or not enough of them. */
+        /** There are not enough racks. */
         RACKS
     }
 
-    /** Whether a release of the app can bring the constraint. */
+    /** Whether a release of the app can add the constraint. */
     public boolean isReleasable() {
         return missing == Missing.CONSTRAINT && isDeployment();
     }
@@ -33,9 +33,9 @@ public record CrowdedApp(String app, int pods, String rack, int there, int unkno
     }
 
     /**
-     * One sentence: where the pods are, what is missing, what to do.
+     * Describes the pod placement, its cause and the remedy.
      *
-     * @param label of nodes, which says their rack
+     * @param label the node label that identifies the rack
      */
     public String words(String label) {
         String where = app + ": " + there + " of " + pods + " pods on " + rack

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Nodes that another run of the same maintenance has brought through while this one waited for it: the same build was
- * started twice, and nobody wants its nodes rebooted twice. A run takes its marks off when it ends, so they have to be
- * seen before. Where news were missed, a node is worked on again.
+ * Tracks the nodes that another run of the same maintenance completed while this run waited for it. If a build is
+ * started twice, its nodes must not be rebooted twice. A run removes its node labels when it ends, so they must be
+ * observed before then. If a watch event is missed, the node is processed again.
  *
  * <p>Thread-safe.
  */
@@ -17,12 +17,12 @@ final class DoneElsewhere {
     private final TreeSet<String> nodes = new TreeSet<>();
     private boolean closed;
 
-    /** @param id of the maintenance */
+    /** @param id the maintenance id */
     DoneElsewhere(String id) {
         this.id = id;
     }
 
-    /** A node as it is now. */
+    /** Handles the current state of a node. */
     synchronized void seen(Node node) {
         boolean done = NodeLabels.on(node)
                 .filter(mark -> mark.id().equals(id) && mark.phase().compareTo(NodeLabels.Phase.DONE) >= 0)
@@ -32,13 +32,12 @@ final class DoneElsewhere {
         }
     }
 
-    /** From now on this run is the one that works: nothing is added any more. */
+    /** Stops tracking when this run becomes the active run, and returns the completed nodes. */
     synchronized List<String> close() {
         closed = true;
         return List.copyOf(nodes);
     }
 
-    /** For people. */
     static String words(Collection<String> nodes) {
         return nodes + " are through: another run of the same step has worked on them while this one waited for it";
     }

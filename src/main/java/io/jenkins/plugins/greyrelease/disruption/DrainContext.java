@@ -9,14 +9,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * What surrounds the parts of one maintenance.
+ * The context shared by the components of one maintenance.
  *
- * @param id of the maintenance
- * @param serial the maintenance's own executor
- * @param lease nothing is written without it
- * @param logger takes lines for people
- * @param gracePeriod how long evicted pods have to end; empty: as each says
- * @param look decides what is next; to be run on {@code serial}
+ * @param id the maintenance id
+ * @param serial the maintenance's serial executor
+ * @param lease must be held for every write
+ * @param logger receives human-readable lines
+ * @param gracePeriod the termination grace period for evicted pods; if empty, each pod's own
+ * @param look the reconcile function, which must run on {@code serial}
  */
 record DrainContext(
         String id,

@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** How a drain sees its cluster: by watches over all namespaces. Thread-safe. */
+/** The informers of a drain, which watch all namespaces. Thread-safe. */
 final class DrainInformers implements AutoCloseable {
-    /** News that come together are looked at together. */
+    /** Events within this interval trigger a single reconcile. */
     private static final Duration GATHER = Duration.ofMillis(300);
 
     private final Scheduler scheduler;
@@ -36,9 +36,9 @@ final class DrainInformers implements AutoCloseable {
     private final Reflector<PodDisruptionBudget> budgets;
 
     /**
-     * @param look called when something may have changed, on any thread
-     * @param witness sees every state of every node
-     * @param selector of the pods that are drained
+     * @param look called on any thread when something may have changed
+     * @param witness receives every state of every node
+     * @param selector selects the pods to drain
      */
     DrainInformers(
             Cluster cluster,
@@ -83,12 +83,12 @@ final class DrainInformers implements AutoCloseable {
     Optional<KubeException> problem() {
         return all().stream()
                 .flatMap(each -> each.problem().stream())
-                // An expired watch is listed again at once.
+                // An expired watch is relisted immediately.
                 .filter(problem -> problem.reason() != KubeException.Reason.EXPIRED)
                 .findFirst();
     }
 
-    /** Why it may not look. */
+    /** Returns the Forbidden error of any informer. */
     Optional<KubeException> forbidden() {
         return all().stream()
                 .flatMap(each -> each.problem().stream())
@@ -107,7 +107,7 @@ final class DrainInformers implements AutoCloseable {
                 .only(selector);
     }
 
-    /** What a write of ours answered. */
+    /** Updates the cache with the response to a node write. */
     void written(Node node) {
         nodes.written(node);
     }

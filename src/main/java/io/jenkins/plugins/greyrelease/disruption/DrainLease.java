@@ -11,13 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Says that one process drains these nodes: who was asked for the same goes on where the first one ended, and must not
- * do so beside it. The Lease of one that died is taken over when it has not moved for its duration.
+ * Ensures that only one process runs a maintenance. A second process with the same request continues where the first
+ * stopped, and must not run concurrently. A dead process's Lease is taken over once it has not been renewed for its
+ * duration.
  *
- * <p>Threads: everything on the maintenance's own executor.
+ * <p>Runs on the maintenance's serial executor.
  */
 final class DrainLease {
-    /** Nodes are in no namespace; this one is in every cluster. */
+    /** Nodes are cluster-scoped, so the Lease is kept in a namespace that every cluster has. */
     private static final String NAMESPACE = "default";
 
     private final LeaseKeeper keeper;
@@ -29,7 +30,7 @@ final class DrainLease {
         keeper = new LeaseKeeper(place, scheduler, ids, serial);
     }
 
-    /** @param changed called when it is held, lost, or somebody else's */
+    /** @param changed called when the Lease is acquired, lost or found to be held by another process */
     void acquire(Runnable changed) {
         keeper.acquire(changed, cause -> {
             problem = cause;
@@ -37,27 +38,27 @@ final class DrainLease {
         });
     }
 
-    /** Whether it was renewed recently enough to act. */
+    /** Whether the Lease was renewed recently enough to act. */
     boolean fresh() {
         return keeper.fresh();
     }
 
-    /** Whether somebody else has it by now. */
+    /** Whether another process has taken over the Lease. */
     boolean lost() {
         return keeper.lost();
     }
 
-    /** Why it can never be had. */
+    /** Returns the Forbidden error that prevents acquiring the Lease, if any. */
     Optional<KubeException> forbidden() {
         return Optional.ofNullable(problem).filter(cause -> cause.reason() == Reason.FORBIDDEN);
     }
 
-    /** Who has it, while it is somebody else's; empty otherwise. */
+    /** Returns the holder if another process holds the Lease, and otherwise an empty string. */
     String other() {
         return fresh() ? "" : keeper.other();
     }
 
-    /** Gives it up; never fails. */
+    /** Releases the Lease. Never fails. */
     CompletableFuture<Void> giveUp() {
         return keeper.giveUp();
     }

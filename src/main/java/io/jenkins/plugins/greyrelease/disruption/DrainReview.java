@@ -13,13 +13,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What stands in the way of a drain, named before anything is touched.
+ * The obstacles to a drain, determined before anything is changed.
  *
- * @param problems why it must not begin, each with what to do
- * @param notes what people should know of it
+ * @param problems the reasons why the drain must not start, each with a remedy
+ * @param notes warnings for the user
  */
 record DrainReview(List<String> problems, List<String> notes) {
-    /** A pod that has been going for so long beyond its grace period hangs. */
+    /** A pod that is still Terminating this long after its grace period is considered stuck. */
     private static final Duration HANGS = Duration.ofMinutes(1);
 
     DrainReview {
@@ -28,10 +28,10 @@ record DrainReview(List<String> problems, List<String> notes) {
     }
 
     /**
-     * Looks at the pods of these nodes.
+     * Reviews the pods on these nodes.
      *
-     * @param terms which pods may go
-     * @param now by the clock of records, to tell what hangs: an hour's error names too many or too few
+     * @param terms defines which pods may be evicted
+     * @param now the wall-clock time, used to detect stuck pods; large clock skew reports too many or too few
      */
     static DrainReview of(DrainSnapshot objects, List<String> nodes, EvictionTerms terms, Instant now) {
         GroupedLines pods = new GroupedLines();
@@ -140,7 +140,7 @@ record DrainReview(List<String> problems, List<String> notes) {
                     .plus(HANGS)
                     .isBefore(now);
         } catch (DateTimeParseException e) {
-            // what cannot be read proves nothing; the drain's timeout names it if it stays
+            // An unparsable timestamp proves nothing. If the pod remains, the drain's timeout reports it.
             return false;
         }
     }

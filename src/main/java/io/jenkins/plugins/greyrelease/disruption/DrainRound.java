@@ -15,18 +15,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The drain of the nodes of one round, which are cordoned. Everything on the maintenance's own executor. */
+/** Drains the cordoned nodes of one round. Runs on the maintenance's serial executor. */
 final class DrainRound {
     private final List<String> nodes;
     private final EvictionTerms terms;
     private final DrainContext setting;
-    /** The UIDs of the isolated pods that the log has named. */
+    /** The UIDs of the isolated pods that have been logged. */
     private final Set<String> reported = new HashSet<>();
 
     private final Duration begun;
     private final HeldPods held;
     private final Map<String, AppDrain> apps = new TreeMap<>();
-    /** Available pods of each app when it was first touched: as many shall be there at the end. */
+    /** The available pods of each app before its first eviction. The round waits until that number is restored. */
     private final Map<String, Integer> before = new TreeMap<>();
 
     DrainRound(List<String> nodes, EvictionTerms terms, DrainContext setting) {
@@ -41,7 +41,7 @@ final class DrainRound {
         return nodes;
     }
 
-    /** Claims of a process before this one are given back. */
+    /** Adopts the reservations of an earlier process, so that they are released. */
     void takeUpClaims(DrainSnapshot objects) {
         for (Deployment each : objects.deployments()) {
             if (DrainReservation.on(each)
@@ -64,7 +64,7 @@ final class DrainRound {
         return setting.elapsed().minus(begun);
     }
 
-    /** Evicts what may go now. */
+    /** Evicts the pods that may be evicted now. */
     void look(DrainSnapshot objects) {
         Map<String, List<Pod>> waiting = new TreeMap<>();
         for (Pod pod : left(objects)) {
@@ -93,7 +93,7 @@ final class DrainRound {
         return nodes.stream().flatMap(node -> objects.moving(node).stream()).toList();
     }
 
-    /** Whether the nodes are empty, nothing is claimed, and the pods evicted have others in their place. */
+    /** Whether the nodes are empty, no reservation is held, and all evicted pods have been replaced. */
     boolean done(DrainSnapshot objects) {
         return left(objects).isEmpty() && quiet() && lacking(objects).isEmpty();
     }
@@ -109,7 +109,7 @@ final class DrainRound {
     private Map<String, String> lacking(DrainSnapshot objects) {
         Map<String, String> lacking = new TreeMap<>();
         before.forEach((app, pods) -> {
-            // somebody may have scaled the app down
+            // The app may have been scaled down in the meantime.
             int wanted = Math.min(pods, objects.wanted(app));
             if (objects.available(app) < wanted) {
                 lacking.put(app, app + " has " + objects.available(app) + " of " + wanted + " pods available");
@@ -118,7 +118,7 @@ final class DrainRound {
         return lacking;
     }
 
-    /** A node that is not ours any more as we left it. */
+    /** Reports a node that another client has uncordoned or unlabelled. */
     Optional<String> interfered(DrainSnapshot objects) {
         for (String name : nodes) {
             Node node = objects.nodes().get(name);
@@ -135,14 +135,14 @@ final class DrainRound {
         return Optional.empty();
     }
 
-    /** Why it stops after the block. */
+    /** Returns the error message for a failed block. */
     String failed(Verdict verdict, Throwable failure) {
         String why = verdict instanceof Verdict.Rejected rejected ? rejected.reason() : String.valueOf(failure);
         return "the work on " + nodes + " failed: " + why
                 + "\nThey stay cordoned; run it again to work on them again, or uncordon them";
     }
 
-    /** What the round still waits for, after all the time that it had. */
+    /** Returns the timeout message, which lists what the round is still waiting for. */
     String late(DrainSnapshot objects, Duration limit) {
         return "the drain of " + nodes + " has not ended within " + Durations.shown(limit) + ":\n"
                 + String.join("\n", hanging(objects))

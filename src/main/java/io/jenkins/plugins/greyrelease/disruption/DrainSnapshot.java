@@ -20,11 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * What a drain sees of its cluster at one moment, sorted: whose pods are which. Immutable.
- */
+/** An immutable snapshot of a cluster for a drain, with pods grouped by app. */
 final class DrainSnapshot {
-    /** Of the pods of what has no budget of its own so many may go at once. */
+    /** The default for apps without a disruption budget. */
     static final BudgetTerms USUAL = BudgetTerms.maxUnavailable("50%");
 
     private final Map<String, Node> nodes = new TreeMap<>();
@@ -72,7 +70,7 @@ final class DrainSnapshot {
         this.selector = selector;
     }
 
-    /** The same for a drain of these pods only; the others stay. */
+    /** Returns a copy that drains only the pods that match the selector. */
     DrainSnapshot only(LabelSelector drained) {
         return new DrainSnapshot(this, drained);
     }
@@ -85,21 +83,21 @@ final class DrainSnapshot {
         return pods;
     }
 
-    /** The pods of a node that move. */
+    /** Returns the node's pods that this drain evicts. */
     List<Pod> moving(String node) {
         return pods.stream()
                 .filter(each -> DrainedPods.node(each).equals(node) && moves(each))
                 .toList();
     }
 
-    /** The pods of a node that would move, were they not left out. */
+    /** Returns the node's evictable pods that the selector excludes. */
     List<Pod> left(String node) {
         return pods.stream()
                 .filter(each -> DrainedPods.node(each).equals(node) && DrainedPods.moves(each) && !moves(each))
                 .toList();
     }
 
-    /** Whether this drain has to do with a pod. */
+    /** Whether this drain evicts the pod. */
     boolean moves(Pod pod) {
         return DrainedPods.moves(pod)
                 && Selector.matches(selector, pod.getMetadata().getLabels());
@@ -113,29 +111,29 @@ final class DrainSnapshot {
         return budgets;
     }
 
-    /** The pods of an app that move when drained. */
+    /** Returns the app's evictable pods. */
     List<Pod> of(String app) {
         return byApp.getOrDefault(app, List.of());
     }
 
-    /** The Deployment of an app; empty for pods of anything else. */
+    /** Returns the app's Deployment, or empty for other kinds of workload. */
     Optional<Deployment> deployment(String app) {
         return Optional.ofNullable(deployments.get(app));
     }
 
-    /** Whose pod it is, see {@link PodOwners#app}. */
+    /** Returns the pod's app, see {@link PodOwners#app}. */
     String app(Pod pod) {
         return owners.app(pod);
     }
 
-    /** Whether its eviction has to be agreed with no release, see {@link PodOwners#apart}. */
+    /** Whether the pod can be evicted without coordinating with a release, see {@link PodOwners#apart}. */
     boolean apart(Pod pod) {
         return owners.apart(pod);
     }
 
     /**
-     * How many pods an app wants; as many as there are where nobody knows. An agent of Jenkins that is gone lacks
-     * nobody.
+     * Returns the app's desired replicas, or its current pod count if that is unknown. Returns 0 for Jenkins agents,
+     * which are not replaced.
      */
     int wanted(String app) {
         if (JenkinsAgents.are(app)) {
@@ -149,7 +147,10 @@ final class DrainSnapshot {
         return replicas.orElseGet(() -> of(app).size());
     }
 
-    /** How many pods of an app may be away at once when all are well: as its one budget says, else the usual share. */
+    /**
+     * Returns how many pods of a healthy app may be unavailable at once. Uses the app's budget if it has exactly one,
+     * and otherwise the default.
+     */
     int atOnce(String app) {
         List<Pod> its = of(app);
         List<Budget> over = its.isEmpty() ? List.of() : budgets.over(its.get(0));
@@ -157,7 +158,7 @@ final class DrainSnapshot {
         return terms.slack(wanted(app));
     }
 
-    /** A Deployment's sides as they are cached; empty for pods of anything else. */
+    /** Returns the cached stable and canary objects of a Deployment, or empty for other kinds of workload. */
     Optional<EvictablePods.Sides> sides(String app) {
         return deployment(app).map(stable -> {
             String namespace = stable.getMetadata().getNamespace();
@@ -167,7 +168,7 @@ final class DrainSnapshot {
         });
     }
 
-    /** How many pods of an app are available, as far as the caches say. */
+    /** Returns the app's available pods according to the caches. */
     int available(String app) {
         return sides(app)
                 .map(each -> EvictablePods.of(each, atOnce(app), "").certain())

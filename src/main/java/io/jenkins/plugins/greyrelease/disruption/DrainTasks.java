@@ -17,14 +17,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Makes a {@link RoundTask} of what was seen. */
+/** Builds a {@link RoundTask} from a snapshot. */
 final class DrainTasks {
-    /** Labels that say where a node stands, the narrower first. */
+    /** The topology labels that identify a node's rack, most specific first. */
     private static final List<String> RACK = List.of("topology.kubernetes.io/rack", "topology.kubernetes.io/zone");
 
     private final DrainSnapshot objects;
     private final Set<String> drained;
-    /** By selector, affinity and tolerations: the nodes that allow them. */
+    /** Caches the eligible nodes for each combination of selector, affinity and tolerations. */
     private final Map<NodeFit, Optional<Set<String>>> allowed = new HashMap<>();
 
     private DrainTasks(DrainSnapshot objects, Collection<String> drained) {
@@ -32,7 +32,7 @@ final class DrainTasks {
         this.drained = new TreeSet<>(drained);
     }
 
-    /** @param drained names of the nodes that are left to be drained */
+    /** @param drained the names of the nodes that remain to be drained */
     static RoundTask of(DrainSnapshot objects, Collection<String> drained, int maxParallel) {
         return new DrainTasks(objects, drained).make(maxParallel);
     }

@@ -7,7 +7,7 @@ import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a drain asks of a single pod. */
+/** Pod properties that matter to a drain. */
 final class DrainedPods {
     private static final String MIRROR = "kubernetes.io/config.mirror";
 
@@ -26,7 +26,7 @@ final class DrainedPods {
         return Workloads.controller(pod.getMetadata());
     }
 
-    /** Whether the kubelet itself keeps it, from a file on the node: it cannot be evicted. */
+    /** Whether this is the mirror of a static pod, which cannot be evicted. */
     static boolean mirror(Pod pod) {
         Map<String, String> annotations = pod.getMetadata().getAnnotations();
         return annotations != null && annotations.containsKey(MIRROR);
@@ -38,7 +38,7 @@ final class DrainedPods {
                 .isPresent();
     }
 
-    /** Whether a drain has to do with it: it runs, and nobody brings it back on the same node. */
+    /** Whether a drain evicts the pod: it has not ended, and would not be recreated on the same node. */
     static boolean moves(Pod pod) {
         return !mirror(pod) && !ofDaemonSet(pod) && !PodState.ended(pod);
     }
@@ -53,7 +53,7 @@ final class DrainedPods {
                         .anyMatch(each -> "Ready".equals(each.getType()) && "True".equals(each.getStatus()));
     }
 
-    /** Whether data of it is lost when it goes. */
+    /** Whether the pod has an emptyDir volume, whose data is lost on eviction. */
     static boolean keepsDataHere(Pod pod) {
         return pod.getSpec().getVolumes() != null
                 && pod.getSpec().getVolumes().stream().anyMatch(each -> each.getEmptyDir() != null);

@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Which pods a drain evicts, and how.
+ * Defines which pods a drain evicts, and how.
  *
  * @param dropData whether data in emptyDir volumes may be lost
- * @param force whether to evict pods that no controller creates again
- * @param gracePeriod how long they have to end; empty: as each pod says
- * @param selector all others stay on their nodes
- * @param agent name of Jenkins' agent that the step itself holds; empty: none
+ * @param force whether to evict pods without a controller
+ * @param gracePeriod the termination grace period; if empty, each pod's own
+ * @param selector pods that do not match stay on their nodes
+ * @param agent the name of the Jenkins agent that the step itself holds, if any
  */
 public record EvictionTerms(
         boolean dropData,
@@ -21,7 +21,7 @@ public record EvictionTerms(
         Optional<Duration> gracePeriod,
         LabelSelector selector,
         Optional<String> agent) {
-    /** All pods that lose nothing, in their own time. */
+    /** The default: all pods that can be evicted without data loss, with their own grace periods. */
     public static final EvictionTerms USUAL =
             new EvictionTerms(false, false, Optional.empty(), Selector.EVERYTHING, Optional.empty());
 
@@ -32,7 +32,7 @@ public record EvictionTerms(
                 : IsolatedPod.read("", pod).map(IsolatedPod::drainProblem);
     }
 
-    /** The same for a step that runs on this agent. */
+    /** Returns a copy for a step that runs on this agent. */
     public EvictionTerms on(Optional<String> held) {
         return new EvictionTerms(dropData, force, gracePeriod, selector, held);
     }

@@ -13,24 +13,24 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** Evicts pods one after the other; the first refusal ends it. Everything on the maintenance's own executor. */
+/** Evicts pods one at a time, and stops at the first rejected eviction. Runs on the maintenance's serial executor. */
 final class Evictor {
     private final DrainContext setting;
     private final BooleanSupplier enough;
     private final List<String> evicted = new ArrayList<>();
 
-    /** @param enough asked before each pod: whether no more may be evicted */
+    /** @param enough checked before each pod; returns true to stop evicting */
     Evictor(DrainContext setting, BooleanSupplier enough) {
         this.setting = setting;
         this.enough = enough;
     }
 
-    /** The uids of those that went; grows. */
+    /** Returns the live list of the UIDs of evicted pods. */
     List<String> evicted() {
         return evicted;
     }
 
-    /** Fails with the {@link KubeException} of the pod that may not go. */
+    /** Fails with the {@link KubeException} of the first rejected eviction. */
     CompletableFuture<Void> evict(List<Pod> pods) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         next(new ArrayDeque<>(pods), done);
@@ -48,7 +48,7 @@ final class Evictor {
         DeleteOptions exactly = new DeleteOptions(
                 Propagation.BACKGROUND,
                 Optional.of(pod.getMetadata().getUid()),
-                // one that gets ready just now is missed when it goes: that takes a claim
+                // Require an unready pod to be unchanged. If it has just become ready, evicting it needs a reservation.
                 DrainedPods.ready(pod)
                         ? Optional.empty()
                         : Optional.of(pod.getMetadata().getResourceVersion()),
@@ -70,7 +70,7 @@ final class Evictor {
                         setting.serial());
     }
 
-    /** The port's own exception; any other is an error in this program, with its text. */
+    /** Unwraps the cluster client's exception. Any other exception is a bug, and is wrapped with its message. */
     static KubeException cause(Throwable failure) {
         return KubeException.of("", "drain", failure);
     }

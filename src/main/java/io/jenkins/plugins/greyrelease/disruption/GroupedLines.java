@@ -6,24 +6,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Words for what is the same of many: 200 nodes make no 200 equal lines. */
+/** Groups identical messages, so that 200 nodes do not produce 200 equal lines. */
 final class GroupedLines {
     private static final int SHOWN = 5;
 
     private final Map<String, List<String>> found = new LinkedHashMap<>();
 
-    /** The first names, and how many more there are. */
+    /** Lists the first few names and the number of remaining names. */
     static String of(Collection<String> names) {
         String first = String.join(", ", names.stream().limit(SHOWN).toList());
         return names.size() > SHOWN ? first + " and " + (names.size() - SHOWN) + " more" : first;
     }
 
-    /** Notes something, and what is the matter with it. */
+    /** Records a problem for the named object. */
     void add(String name, String matter) {
         found.computeIfAbsent(matter, key -> new ArrayList<>()).add(name);
     }
 
-    /** A line for each of the first ones, and one for all others with the same matter. */
+    /** Returns one line for each of the first few objects with a problem, and a summary line for the rest. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         found.forEach((matter, names) -> {

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Says what a drain waits for and since when, while nothing moves: after some seconds, and then every five minutes. One
- * line for each app, however many nodes its pods are on.
+ * Logs what a stalled drain is waiting for and since when: after a few seconds, and then every five minutes. There is
+ * one line per app, regardless of how many nodes are involved.
  *
- * <p>Threads: everything on the maintenance's own executor.
+ * <p>Runs on the maintenance's serial executor.
  */
 final class HeldPods {
-    /** So long the next pod of many apps takes to start. */
+    /** The typical startup time of a replacement pod. */
     private static final Duration STARTS = Duration.ofSeconds(20);
 
     private static final Duration FIRST = Duration.ofSeconds(10);
@@ -27,11 +27,11 @@ final class HeldPods {
     private final Map<String, Held> apps = new HashMap<>();
 
     /**
-     * An app that waits.
+     * The state of a waiting app.
      *
-     * @param evicted pods of the app by then: one more is progress
-     * @param said whether there was a line of it
-     * @param next when there will be one, if nothing moves until then
+     * @param evicted the number of evicted pods so far; an increase counts as progress
+     * @param said whether a line has been logged
+     * @param next the time of the next line if there is no progress
      */
     private record Held(Instant since, int evicted, boolean said, Duration next) {}
 
@@ -40,11 +40,11 @@ final class HeldPods {
     }
 
     /**
-     * Looks at one app.
+     * Updates the state of one app.
      *
-     * @param waiting its pods on the nodes of the round
-     * @param drain says why they stay
-     * @param lacking how many pods it lacks, in words; null: none
+     * @param waiting the app's pods on the round's nodes
+     * @param drain provides the reason why they remain
+     * @param lacking a description of the app's missing pods, or null if none are missing
      */
     void look(DrainSnapshot objects, String app, List<Pod> waiting, AppDrain drain, String lacking) {
         List<Pod> held =

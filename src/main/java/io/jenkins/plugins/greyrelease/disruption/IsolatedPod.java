@@ -26,19 +26,19 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A pod that somebody has isolated. Everything about it stands on the pod itself.
+ * A pod that a user has isolated. All its state is stored on the pod itself.
  *
- * @param app it was a pod of this Deployment; empty: not known
- * @param by who isolated it, in words
- * @param since when; empty: not known
- * @param removedLabels the labels that the pod lost
+ * @param app the Deployment that it belonged to; empty if unknown
+ * @param by the user who isolated it
+ * @param since the time of isolation; empty if unknown
+ * @param removedLabels the labels that were removed from the pod
  */
 public record IsolatedPod(
         String cluster, Pod pod, String app, String by, Optional<Instant> since, Map<String, String> removedLabels) {
-    /** On each isolated pod: the label by which they are found, and the annotation with the rest. */
+    /** The key of both the label that marks an isolated pod and the annotation with its details. */
     private static final String MARK = ReleaseLabels.MANAGER + "/isolated";
 
-    /** Finds all of them. */
+    /** Selects all isolated pods. */
     public static final LabelSelector ALL = Selector.of(Map.of(MARK, "true"));
 
     public IsolatedPod {
@@ -46,11 +46,11 @@ public record IsolatedPod(
     }
 
     /**
-     * The pod as it is once it is isolated.
+     * Returns the pod with the changes that isolate it.
      *
-     * @param kept the labels that stay
-     * @param now by the cluster's clock
-     * @param keep how long it runs from now on
+     * @param kept the labels to keep
+     * @param now the time by the cluster's clock
+     * @param keep how long the pod keeps running
      */
     public static Pod of(Pod pod, Map<String, String> kept, String app, String by, Instant now, Duration keep) {
         ObjectNode note = Json.createObjectNode().put("app", app).put("by", by).put("at", now.toString());
@@ -71,7 +71,9 @@ public record IsolatedPod(
                 .build();
     }
 
-    /** Counts from the start of the pod. Kubernetes lets nobody raise one that is there. */
+    /**
+     * activeDeadlineSeconds counts from the pod's start, and Kubernetes does not allow an existing value to be raised.
+     */
     private static long deadline(Pod pod, Instant now, Duration keep) {
         Duration ran = started(pod).map(start -> Duration.between(start, now)).orElse(Duration.ZERO);
         long wanted = (ran.isNegative() ? keep : ran.plus(keep)).toSeconds();
@@ -79,7 +81,7 @@ public record IsolatedPod(
         return Math.min(Math.min(wanted, Integer.MAX_VALUE), before == null ? Long.MAX_VALUE : before);
     }
 
-    /** Reads what {@link #of} wrote; empty if the pod is not isolated. */
+    /** Parses the state written by {@link #of}. Returns empty if the pod is not isolated. */
     public static Optional<IsolatedPod> read(String cluster, Pod pod) {
         if (!Selector.matches(ALL, pod.getMetadata().getLabels())) {
             return Optional.empty();
@@ -95,7 +97,7 @@ public record IsolatedPod(
                     Optional.of(Instant.parse(note.path("at").asText())),
                     Json.textFields(note.path("labels"))));
         } catch (JsonProcessingException | DateTimeException e) {
-            // somebody edited the annotation: the pod is isolated all the same
+            // The annotation was edited, but the pod is still isolated.
             return Optional.of(new IsolatedPod(cluster, pod, "", "", Optional.empty(), Map.of()));
         }
     }
@@ -106,7 +108,7 @@ public record IsolatedPod(
                 : Optional.of(Instant.parse(pod.getStatus().getStartTime()));
     }
 
-    /** All of a fleet, by cluster; never fails. */
+    /** Lists the fleet's isolated pods by cluster. Never fails. */
     public static CompletableFuture<Asked<List<IsolatedPod>>> in(Fleet fleet) {
         return Asked.all(fleet, member -> Asked.list(member, Kind.POD, ALL).thenApply(pods -> pods.stream()
                 .flatMap(pod -> read(member.name(), pod).stream())
@@ -117,12 +119,11 @@ public record IsolatedPod(
         return pod.getMetadata().getNamespace();
     }
 
-    /** Its name. */
     public String name() {
         return pod.getMetadata().getName();
     }
 
-    /** When its node ends it, or did; empty: somebody else made it so that it does not end. */
+    /** Returns the time at which the kubelet stops the pod, or empty if the pod has no deadline or has not started. */
     public Optional<Instant> until() {
         Long deadline = pod.getSpec().getActiveDeadlineSeconds();
         return deadline == null ? Optional.empty() : started(pod).map(start -> start.plusSeconds(deadline));
@@ -136,7 +137,7 @@ public record IsolatedPod(
                 + ", and no controller would create it again; wait until it has ended, delete it, or give force: true";
     }
 
-    /** Whether it has ended: its logs are still there. */
+    /** Whether the pod has ended. Its logs remain available. */
     public boolean isOver() {
         return !PodState.active(pod);
     }

@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Map;
 
 /**
- * Pods in which Jenkins' Kubernetes plugin runs builds. No controller creates them again, and an eviction would end the
- * build in the middle: a drain waits until they are gone by themselves.
+ * Identifies the agent pods of the Jenkins Kubernetes plugin. No controller recreates them, and an eviction would abort
+ * a running build, so a drain waits until they terminate.
  */
 final class JenkinsAgents {
-    /** What that plugin's own labels begin with, in all of its versions. */
+    /** The label prefix that all versions of that plugin use. */
     private static final String LABELS = "jenkins/";
 
     private static final String NAMED = "/agents of Jenkins";
@@ -22,7 +22,7 @@ final class JenkinsAgents {
                 && DrainedPods.controller(pod).isEmpty();
     }
 
-    /** Those of one namespace count as one app: one line speaks of all. */
+    /** All agents in a namespace count as one app, so that they share one log line. */
     static String app(Pod pod) {
         return pod.getMetadata().getNamespace() + NAMED;
     }
@@ -31,7 +31,7 @@ final class JenkinsAgents {
         return app.endsWith(NAMED);
     }
 
-    /** Its name, with the build that it was made for, if that is known. */
+    /** Returns the pod's name, with its build URL if known. */
     static String named(Pod pod) {
         Map<String, String> annotations = pod.getMetadata().getAnnotations();
         String build = annotations == null ? null : annotations.get("buildUrl");

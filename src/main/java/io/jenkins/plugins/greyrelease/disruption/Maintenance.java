@@ -11,11 +11,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Takes nodes out of service round by round: cordons, evicts, has the block work on them, uncordons. All that it must
- * know to go on is on the nodes ({@link NodeLabels}): a process that dies is followed by one that is asked for the
- * same. Here is when it may act, and how it ends; what it does is in {@link RoundSequence}.
+ * Takes nodes out of service in rounds: it cordons them, evicts their pods, runs the step's block and uncordons them.
+ * All state is stored on the nodes ({@link NodeLabels}), so a new process with the same request can resume after a
+ * crash. This class decides when to act and how to end; {@link RoundSequence} performs the rounds.
  *
- * <p>Threads: {@link #start} is called once, the others from any thread; everything happens on an executor of its own.
+ * <p>Call {@link #start} once. The other methods may be called from any thread. All work runs on a dedicated serial
+ * executor.
  */
 public final class Maintenance {
     private static final Duration GIVE_UP = Duration.ofSeconds(5);
@@ -32,7 +33,7 @@ public final class Maintenance {
     private boolean ending;
     private String stoppedBy;
 
-    /** @param ids names this process */
+    /** @param ids generates the identity of this process */
     public Maintenance(MaintenanceSpec spec, Cluster cluster, Scheduler scheduler, Ids ids, MaintenanceHooks hooks) {
         this.spec = spec;
         this.hooks = hooks;
@@ -60,7 +61,7 @@ public final class Maintenance {
         this.course = new RoundSequence(spec, setting, informers, hooks, elsewhere, this::end);
     }
 
-    /** Does it. What goes wrong is a result; fails only through a defect of its own. */
+    /** Starts the maintenance. Failures are reported in the result; the future fails only on a bug. */
     public CompletableFuture<MaintenanceResult> start() {
         informers.open();
         if (!spec.dryRun()) {
@@ -70,7 +71,7 @@ public final class Maintenance {
         return result;
     }
 
-    /** Stops it: what is cordoned by us takes pods again. The result comes when that is done. */
+    /** Stops the maintenance and uncordons its nodes. The result completes afterwards. */
     public void stop(String by) {
         serial.execute(() -> {
             stoppedBy = stoppedBy == null ? by : stoppedBy;
@@ -79,7 +80,7 @@ public final class Maintenance {
         });
     }
 
-    /** What it does now, in words; on any thread. */
+    /** Describes the current activity. May be called from any thread. */
     public String status() {
         String reason = waiting;
         return reason.isEmpty() ? course.doing() : reason;
@@ -93,7 +94,7 @@ public final class Maintenance {
     private void unread() {
         boolean waits = informers.problem().isEmpty() && !lease.other().isEmpty();
         if (waits && !result.isDone()) {
-            // the other run takes as long as it takes
+            // Wait for the other run without a time limit.
             scheduler.after(spec.drainTimeout(), () -> serial.execute(this::unread));
         } else if (!course.began() && !result.isDone()) {
             String why = informers.problem().map(Throwable::getMessage).orElse(status());
@@ -115,7 +116,7 @@ public final class Maintenance {
         }
     }
 
-    /** Nothing may be done yet, or for now. */
+    /** Handles the state in which the caches are not synced or the Lease is not held. */
     private void hold() {
         Optional<KubeException> forbidden = informers.forbidden().or(lease::forbidden);
         if (!course.began() && forbidden.isPresent()) {
@@ -137,7 +138,7 @@ public final class Maintenance {
         informers.close();
         course.close();
         MaintenanceResult ended = course.result(outcome, reason);
-        // a lease that cannot be given up expires
+        // If the Lease cannot be released in time, it expires.
         scheduler.after(GIVE_UP, () -> result.complete(ended));
         lease.giveUp().thenRun(() -> result.complete(ended));
     }

@@ -4,19 +4,19 @@ import io.jenkins.plugins.greyrelease.release.ReleaseHooks.Verdict;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What a maintenance asks of and tells its surroundings. Calls come one at a time and must not block. */
+/** The callbacks of a maintenance. They are called one at a time and must not block. */
 public interface MaintenanceHooks {
 
     /**
-     * Works on nodes that are drained.
+     * Performs the work on drained nodes.
      *
-     * @param nodes sorted: a process that goes on after another asks for the same nodes in the same order
-     * @param round from 1, counted over all processes
-     * @param rounds how many there will be, as planned now
-     * @return how it ended; cancelled when the maintenance is stopped
+     * @param nodes sorted, so that a resuming process passes the same list
+     * @param round the round number, starting at 1 and counted across processes
+     * @param rounds the currently planned number of rounds
+     * @return the verdict; the future is cancelled if the maintenance is stopped
      */
     CompletableFuture<Verdict> work(List<String> nodes, int round, int rounds);
 
-    /** A line for people. */
+    /** Logs a human-readable line. */
     void log(String line);
 }

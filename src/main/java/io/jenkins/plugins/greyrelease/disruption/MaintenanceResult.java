@@ -3,29 +3,29 @@ package io.jenkins.plugins.greyrelease.disruption;
 import java.util.List;
 
 /**
- * How a maintenance ended.
+ * The result of a maintenance.
  *
- * @param outcome what became of it
- * @param reason why, if it is not DONE; empty otherwise
- * @param rounds the nodes that this process drained together and that were worked on
- * @param skipped nodes that somebody else had cordoned: untouched
- * @param evicted pods that this process evicted
+ * @param reason the cause of any outcome other than DONE; otherwise empty
+ * @param rounds the nodes of each round that this process drained and worked on
+ * @param skipped nodes that were left untouched because another client had cordoned them
+ * @param evicted the number of pods that this process evicted
  */
 public record MaintenanceResult(
         Outcome outcome, String reason, List<List<String>> rounds, List<String> skipped, int evicted) {
 
-    /** What became of it. */
+    /** The final state of a maintenance. */
     public enum Outcome {
-        /** All nodes are through. */
+        /** All nodes are finished. */
         DONE,
-        /** Nothing was touched. */
+        /** The maintenance was rejected, and nothing was changed. */
         REFUSED,
         /** The block failed; the nodes of its round stay cordoned. */
         FAILED,
-        /** Stopped; our nodes take pods again. */
+        /** The maintenance was stopped, and its nodes were uncordoned. */
         ABORTED,
         /**
-         * The drain hangs or somebody interfered; the nodes of the round stay cordoned, and running it again goes on.
+         * The drain is stuck, or another client interfered. The round's nodes stay cordoned, and a rerun resumes the
+         * maintenance.
          */
         OPEN
     }

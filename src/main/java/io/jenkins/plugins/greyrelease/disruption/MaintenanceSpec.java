@@ -7,16 +7,15 @@ import java.util.Optional;
 import java.util.zip.CRC32;
 
 /**
- * What a maintenance was asked to do.
+ * The parameters of a maintenance.
  *
- * @param cluster name of the cluster
- * @param nodes names, or labels such as {@code pool=blue} (several with commas: all of them), 1 or more
- * @param maxParallel nodes in one round at most, from 1
- * @param drainTimeout how long the drain of one round may take
- * @param pods which of them go, and how
- * @param readyTimeout how long nodes may take to be back after the block
- * @param reboots whether the block reboots the nodes; empty: nobody says, so that they are watched
- * @param dryRun whether it only says what it would do
+ * @param nodes at least one name or label selector such as {@code pool=blue}; comma-separated labels must all match
+ * @param maxParallel the maximum number of nodes in a round, at least 1
+ * @param drainTimeout the time limit for draining one round
+ * @param pods defines which pods are evicted, and how
+ * @param readyTimeout the time limit for nodes to become Ready after the block
+ * @param reboots whether the block reboots the nodes; if empty, the nodes are watched to find out
+ * @param dryRun whether to only report the plan
  */
 public record MaintenanceSpec(
         String cluster,
@@ -31,7 +30,10 @@ public record MaintenanceSpec(
         nodes = List.copyOf(nodes);
     }
 
-    /** What its marks carry: the same for whoever asks for the same nodes of the same cluster, so that it goes on. */
+    /**
+     * Returns the id stored in the node labels. It depends only on the cluster and the requested nodes, so that a rerun
+     * resumes the same maintenance.
+     */
     public String id() {
         CRC32 sum = new CRC32();
         sum.update((cluster + " " + String.join(" ", nodes)).getBytes(StandardCharsets.UTF_8));

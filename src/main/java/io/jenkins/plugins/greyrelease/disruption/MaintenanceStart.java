@@ -9,19 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a maintenance finds its cluster before it touches anything.
+ * The initial assessment of a cluster, before a maintenance changes anything.
  *
- * @param choice which nodes, and how far each is
- * @param plan the rounds for what is left
- * @param problems why it must not begin; empty: it may
- * @param notes what people should know
+ * @param choice the selected nodes and their progress
+ * @param plan the rounds for the remaining nodes
+ * @param problems the reasons why the maintenance must not start; empty if it may
+ * @param notes information for the user
  */
 record MaintenanceStart(NodeChoice choice, RoundPlan plan, List<String> problems, List<String> notes) {
 
-    /** Rounds that a dry run shows. */
+    /** The maximum number of rounds that a dry run lists. */
     private static final int SHOWN = 20;
 
-    /** @param elsewhere nodes that another run has brought through meanwhile */
+    /** @param elsewhere nodes that another run has finished in the meantime */
     static MaintenanceStart of(DrainSnapshot objects, MaintenanceSpec spec, List<String> elsewhere, Instant now) {
         Problems problems = new Problems();
         NodeChoice all = NodeChoice.of(objects, spec, problems);
@@ -51,9 +51,7 @@ record MaintenanceStart(NodeChoice choice, RoundPlan plan, List<String> problems
         return new MaintenanceStart(choice, plan, problems.found(), notes);
     }
 
-    /**
-     * For people: the rounds that are planned, and which pods each evicts. Later ones may be planned otherwise by then.
-     */
+    /** Describes the planned rounds and the pods that each evicts. Later rounds may be replanned during a real run. */
     List<String> rounds(DrainSnapshot objects) {
         List<String> lines = new ArrayList<>();
         if (!choice.round().isEmpty()) {

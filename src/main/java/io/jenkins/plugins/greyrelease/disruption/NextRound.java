@@ -6,22 +6,22 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The nodes that may be taken out of service now: with all that are not Ready, whoever took those down, they are no
- * more than {@code maxParallel}. A node that is not Ready itself adds nothing to them.
+ * The nodes that may be taken out of service now. Together with all nodes that are already not Ready, for any reason,
+ * they do not exceed {@code maxParallel}. Selecting a node that is already not Ready does not increase that count.
  *
- * <p>Worked example: maxParallel is 3, node-9 is not Ready, and the plan wants node-1, node-2 and node-3: node-1 and
- * node-2 are taken.
+ * <p>Example: maxParallel is 3, node-9 is not Ready, and the plan has node-1, node-2 and node-3. Then node-1 and node-2
+ * are selected.
  *
- * @param nodes sorted; none if the next round has to wait
+ * @param nodes sorted; empty if the next round must wait
  * @param down all nodes that are not Ready
  */
 record NextRound(List<String> nodes, TreeSet<String> down) {
 
     /**
-     * Chooses.
+     * Selects the nodes.
      *
-     * @param planned the next round as budgets, racks and room allow it; each part of it is allowed, too
-     * @param todo all nodes that are left
+     * @param planned the next round as allowed by budgets, racks and capacity; any subset is also allowed
+     * @param todo all remaining nodes
      */
     static NextRound of(DrainSnapshot objects, Collection<String> planned, Collection<String> todo, int maxParallel) {
         TreeSet<String> down = NodeHealth.down(objects);

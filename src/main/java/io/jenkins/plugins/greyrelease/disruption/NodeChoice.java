@@ -12,19 +12,19 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which nodes a maintenance has to do with, and how far each is, told from the nodes alone.
+ * The nodes of a maintenance, grouped by progress and derived only from the Node objects.
  *
- * @param todo not begun
- * @param round cordoned by this maintenance: their round is not over
- * @param done through
- * @param skipped cordoned by somebody else
- * @param last number of the last round that was begun, 0 if none was
- * @param ended whether all were through and only marks are left
+ * @param todo not started
+ * @param round cordoned by this maintenance in an unfinished round
+ * @param done finished
+ * @param skipped cordoned by another client
+ * @param last the number of the last started round, or 0
+ * @param ended whether all nodes are finished and only the labels remain to be removed
  */
 record NodeChoice(
         List<String> todo, List<String> round, List<String> done, List<String> skipped, int last, boolean ended) {
 
-    /** Sorts the nodes; what is wrong with them is noted. */
+    /** Classifies the nodes and adds any errors to {@code problems}. */
     static NodeChoice of(DrainSnapshot objects, MaintenanceSpec spec, Problems problems) {
         List<String> todo = new ArrayList<>();
         List<String> round = new ArrayList<>();
@@ -91,21 +91,24 @@ record NodeChoice(
         });
     }
 
-    /** Whether the block is through with the round, so that its nodes are only waited for. */
+    /** Whether the block has finished for the round, which is only waiting for its nodes to return. */
     boolean returning(DrainSnapshot objects) {
         return round.stream()
                 .flatMap(name -> NodeLabels.on(objects.nodes().get(name)).stream())
                 .anyMatch(mark -> mark.phase() == NodeLabels.Phase.RETURNING);
     }
 
-    /** The same without nodes that are not to be begun again: one that was made anew has lost its mark. */
+    /**
+     * Returns a copy without finished nodes. A node that was recreated has lost its labels and would otherwise be
+     * drained again.
+     */
     NodeChoice without(Collection<String> through) {
         List<String> left =
                 todo.stream().filter(each -> !through.contains(each)).toList();
         return new NodeChoice(left, round, done, skipped, last, ended);
     }
 
-    /** Everything that is ours to tidy up, and these nodes, the last of which is one of them if there are any. */
+    /** Returns the nodes labelled by this maintenance, followed by the given nodes. */
     List<String> marked(List<String> also) {
         Set<String> all = new LinkedHashSet<>(round);
         all.addAll(done);

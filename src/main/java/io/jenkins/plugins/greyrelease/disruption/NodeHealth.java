@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** What nodes say of themselves. */
+/** Reads the health of nodes from their status. */
 public final class NodeHealth {
     private NodeHealth() {}
 
-    /** Whether it is Ready; one that says nothing of it counts as ready. */
+    /** Whether the node is Ready. A node without a Ready condition counts as Ready. */
     public static boolean ready(Node node) {
         return trouble(node).isEmpty();
     }
 
-    /** Why it is not Ready, as its condition says it. */
+    /** Returns the reason from the Ready condition if the node is not Ready. */
     static Optional<String> trouble(Node node) {
         List<NodeCondition> conditions =
                 node.getStatus() == null || node.getStatus().getConditions() == null
@@ -27,7 +27,7 @@ public final class NodeHealth {
                 .findFirst();
     }
 
-    /** Changes whenever the machine starts; empty if the node does not say. */
+    /** Returns the boot id, which changes on every boot, or an empty string if the node reports none. */
     static String boot(Node node) {
         return node.getStatus() == null
                         || node.getStatus().getNodeInfo() == null

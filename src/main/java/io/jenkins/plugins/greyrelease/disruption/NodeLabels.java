@@ -9,39 +9,39 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a maintenance notes on a node, in the same write as the cordon: the state lives in the cluster, so that another
- * process goes on from it.
+ * The maintenance state of a node. It is stored in labels in the same write as the cordon, so that another process can
+ * resume from it.
  *
- * @param id of the maintenance
- * @param phase where the node is in it
- * @param round in which it is drained, from 1; 0 where nobody knows any more
+ * @param id the maintenance id
+ * @param round the round in which the node is drained, starting at 1; 0 if unknown
  */
 public record NodeLabels(String id, Phase phase, int round) {
-    /** Whose maintenance the node is in. */
+    /** The label for the maintenance id. */
     public static final String ID = "grey-release/maintenance";
 
-    /** {@link Phase} of it. */
+    /** The label for the {@link Phase}. */
     public static final String PHASE = "grey-release/maintenance-phase";
 
-    /** Number of the round, from 1. */
+    /** The label for the round number, starting at 1. */
     public static final String ROUND = "grey-release/maintenance-round";
 
-    /**
-     * An annotation: the node's boot id when it was cordoned, so that the next process can see whether it was rebooted.
-     */
+    /** The annotation for the node's boot id when it was cordoned, so that a later process can detect a reboot. */
     public static final String BOOT = "grey-release/maintenance-boot-id";
 
-    /** Where a node is in its maintenance. */
+    /** The maintenance phase of a node. */
     public enum Phase {
-        /** Cordoned by us; its pods are on their way. */
+        /** The node is cordoned, and its pods are being evicted. */
         DRAINING,
-        /** Empty; the block works on it. */
+        /** The node is empty, and the block is running. */
         WORKING,
-        /** The block is through; the node is not back in service yet. Earlier versions drain it again. */
+        /**
+         * The block has finished, but the node is not back in service yet. Earlier versions of the plugin would drain
+         * it again.
+         */
         RETURNING,
-        /** The block is through and the node takes pods again; it is not drained a second time. */
+        /** The block has finished and the node is uncordoned. It is not drained again. */
         DONE,
-        /** As DONE, on the last node to be tidied up: all nodes are through. */
+        /** Like DONE, but set on the last node to be cleaned up, to show that all nodes are finished. */
         ENDED;
 
         String label() {
@@ -49,7 +49,7 @@ public record NodeLabels(String id, Phase phase, int round) {
         }
     }
 
-    /** The mark on a node; one whose phase nobody knows counts as DRAINING, which is done again. */
+    /** Reads a node's labels. An unknown phase counts as DRAINING, so the drain is repeated. */
     public static Optional<NodeLabels> on(Node node) {
         String id = Workloads.label(node, ID);
         if (id.isEmpty()) {
@@ -65,12 +65,11 @@ public record NodeLabels(String id, Phase phase, int round) {
         return Optional.of(new NodeLabels(id, Phase.DRAINING, number));
     }
 
-    /** The same node in another phase. */
     NodeLabels in(Phase next) {
         return new NodeLabels(id, next, round);
     }
 
-    /** The node with this mark: cordoned while it is drained and worked on, taking pods again after that. */
+    /** Returns the node with these labels. It is cordoned before the DONE phase and uncordoned from then on. */
     Node put(Node node) {
         boolean away = phase.compareTo(Phase.DONE) < 0;
         Map<String, String> labels = labels(node);
@@ -84,7 +83,7 @@ public record NodeLabels(String id, Phase phase, int round) {
         return with(node, labels, annotations, away);
     }
 
-    /** The node without a mark, taking pods. */
+    /** Returns the node uncordoned and without maintenance labels. */
     static Node off(Node node) {
         Map<String, String> labels = labels(node);
         labels.remove(ID);
@@ -95,12 +94,12 @@ public record NodeLabels(String id, Phase phase, int round) {
         return with(node, labels, annotations, false);
     }
 
-    /** The boot id that the node had when it was cordoned; empty if nobody noted it. */
+    /** Returns the boot id recorded when the node was cordoned, or an empty string. */
     static String boot(Node node) {
         return annotations(node).getOrDefault(BOOT, "");
     }
 
-    /** Whether a node is closed for new pods, by whomever. */
+    /** Whether the node is unschedulable, regardless of who cordoned it. */
     public static boolean cordoned(Node node) {
         return node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Writes marks on nodes, one node after the other, each under the resourceVersion of a live read. */
+/** Writes maintenance labels to nodes one at a time, each conditional on the resourceVersion of a fresh read. */
 final class NodeWriter {
     private static final Duration UNHELD = Duration.ofSeconds(1);
 
@@ -25,7 +25,7 @@ final class NodeWriter {
     private final Backoff backoff;
     private final Consumer<Node> written;
 
-    /** @param written hears of every node as the server answered it */
+    /** @param written receives each node as returned by the API server */
     NodeWriter(DrainContext setting, Consumer<Node> written) {
         this.setting = setting;
         this.written = written;
@@ -33,9 +33,9 @@ final class NodeWriter {
     }
 
     /**
-     * Cordons and marks those that are free, or ours already.
+     * Cordons and labels the nodes that are free or already belong to this maintenance.
      *
-     * @return the names of those, in order; the others belong to somebody else by now
+     * @return their sorted names; the other nodes have been cordoned or labelled by another client
      */
     CompletableFuture<List<String>> take(Collection<String> names, int round) {
         TreeSet<String> taken = new TreeSet<>();
@@ -52,12 +52,12 @@ final class NodeWriter {
                 .thenApply(done -> List.copyOf(taken));
     }
 
-    /** Notes how far ours among these nodes are. */
+    /** Sets the phase of the nodes that belong to this maintenance. */
     CompletableFuture<Void> phase(Collection<String> names, NodeLabels.Phase phase) {
         return write(names, node -> ours(node).map(mark -> mark.in(phase).put(node)));
     }
 
-    /** Lets ours among these nodes take pods again, with no mark left. */
+    /** Uncordons and unlabels the nodes that belong to this maintenance. */
     CompletableFuture<Void> release(Collection<String> names) {
         return write(names, node -> ours(node).map(mark -> NodeLabels.off(node)));
     }
@@ -67,10 +67,10 @@ final class NodeWriter {
     }
 
     /**
-     * Changes these nodes. What passes by (conflicts, a server in trouble) is tried again for as long as it takes.
+     * Updates the nodes. Transient failures, such as conflicts and server errors, are retried indefinitely.
      *
-     * @param change the node as it shall be; empty: it stays as it is
-     * @return fails with a {@link KubeException} that does not pass; nodes that are gone are none
+     * @param change returns the desired node, or empty to leave it unchanged
+     * @return a future that fails with a permanent {@link KubeException}; deleted nodes are skipped
      */
     private CompletableFuture<Void> write(Collection<String> names, Function<Node, Optional<Node>> change) {
         CompletableFuture<Void> done = new CompletableFuture<>();
@@ -84,7 +84,8 @@ final class NodeWriter {
             return;
         }
         if (!setting.lease().fresh()) {
-            // cut off for long: somebody else may drive by now, and then it is lost and nothing more is written
+            // The Lease was not renewed in time. Wait for a renewal, or stop writing if another process has taken it
+            // over.
             if (!setting.lease().lost()) {
                 setting.scheduler().after(UNHELD, () -> setting.serial().execute(() -> next(left, change, done)));
             }

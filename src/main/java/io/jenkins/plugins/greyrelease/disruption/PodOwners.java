@@ -14,19 +14,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Whose pods are which. A release's canary and its stable Deployment are one app, named as stable is. A ReplicaSet that
- * nobody owns belongs to the Deployment whose selector it matches, which adopts it: so it is for a moment in the
- * hand-over of a release. Immutable.
+ * Maps pods to apps. A release's canary and its stable Deployment are one app, named after the stable Deployment. An
+ * orphaned ReplicaSet belongs to the Deployment whose selector matches it and that will adopt it; this happens briefly
+ * during a release's hand-over. Immutable.
  */
 public final class PodOwners {
     private final Map<String, Deployment> deployments;
     private final Map<String, ReplicaSet> replicaSets = new TreeMap<>();
-    /** By ReplicaSet, where a Deployment stands behind it. */
+    /** The app of each ReplicaSet that belongs to a Deployment. */
     private final Map<String, String> appOfSet = new TreeMap<>();
 
     private final Map<String, List<ReplicaSet>> setsOf = new TreeMap<>();
 
-    /** @param deployments by {@code namespace/name} */
+    /** @param deployments keyed by {@code namespace/name} */
     public PodOwners(Map<String, Deployment> deployments, Collection<ReplicaSet> replicaSets) {
         this.deployments = deployments;
         for (ReplicaSet each : replicaSets) {
@@ -41,8 +41,8 @@ public final class PodOwners {
     }
 
     /**
-     * Whose pod it is: {@code shop/cart} for a Deployment's; {@code shop/StatefulSet/db} for another controller's;
-     * {@code shop/Pod/x} for one that nobody owns; all agents of Jenkins in a namespace are one.
+     * Returns the pod's app: {@code shop/cart} for a Deployment, {@code shop/StatefulSet/db} for another controller, or
+     * {@code shop/Pod/x} for a pod without a controller. All Jenkins agents in a namespace form one app.
      */
     public String app(Pod pod) {
         String namespace = pod.getMetadata().getNamespace();
@@ -60,8 +60,8 @@ public final class PodOwners {
     }
 
     /**
-     * Whether it is certain that no Deployment stands behind it, with which the eviction would have to be agreed: what
-     * is watched may come in any order, so a ReplicaSet or Deployment that is not known yet proves nothing.
+     * Whether the pod definitely belongs to no Deployment, so that its eviction needs no reservation. Watch events may
+     * arrive in any order, so a ReplicaSet or Deployment that is not cached yet proves nothing.
      */
     boolean apart(Pod pod) {
         Optional<OwnerReference> owner = DrainedPods.controller(pod);
@@ -77,7 +77,7 @@ public final class PodOwners {
         return setsOf.getOrDefault(app, List.of());
     }
 
-    /** One ReplicaSet by its pods' app; empty where the app is none. */
+    /** Returns the ReplicaSet if the app is a bare ReplicaSet, and otherwise empty. */
     Optional<ReplicaSet> set(String app) {
         return app.contains("/ReplicaSet/")
                 ? Optional.ofNullable(replicaSets.get(app.replace("/ReplicaSet/", "/")))
@@ -88,7 +88,7 @@ public final class PodOwners {
         return "ReplicaSet".equals(owner.getKind());
     }
 
-    /** Name of the Deployment that owns it, or will. */
+    /** Returns the name of the Deployment that owns or will adopt the ReplicaSet. */
     private Optional<String> behind(ReplicaSet set) {
         List<OwnerReference> owners = set.getMetadata().getOwnerReferences();
         if (owners.stream().anyMatch(each -> Boolean.TRUE.equals(each.getController()))) {

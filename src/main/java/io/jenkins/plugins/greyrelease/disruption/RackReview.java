@@ -20,14 +20,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * What a cluster would lose with one rack.
+ * The impact of a single rack failure on a cluster's apps.
  *
- * @param racks with the numbers of their nodes
- * @param unlabelled nodes whose rack nobody knows
- * @param others labels of these nodes that may mean a rack
- * @param apps how many were looked at: those with two pods or more
- * @param crowded those with too many pods on one rack
- * @param single apps with one pod, which one rack always takes
+ * @param racks the number of nodes in each rack
+ * @param unlabelled the nodes without the rack label
+ * @param others labels of those nodes that may identify a rack
+ * @param apps the number of apps reviewed, which are those with at least two pods
+ * @param crowded the apps with too many pods on one rack
+ * @param single the apps with one pod, which cannot survive the failure of their rack
  */
 public record RackReview(
         Map<String, Integer> racks,
@@ -36,7 +36,7 @@ public record RackReview(
         int apps,
         List<CrowdedApp> crowded,
         List<String> single) {
-    /** Pods that are on each node, that end by themselves, or that nobody replaces. */
+    /** Matches pods that run on every node, run to completion or have no controller. */
     private static final Pattern NOT_SPREAD = Pattern.compile("[^/]+/(DaemonSet|Job|Node|Pod)/.*");
 
     private static final Pattern PLACE = Pattern.compile("(?i).*(rack|zone).*");
@@ -49,7 +49,7 @@ public record RackReview(
         single = List.copyOf(single);
     }
 
-    /** What was read of a cluster. */
+    /** The objects read from a cluster. */
     public record Objects(List<Node> nodes, List<Pod> pods, List<Deployment> deployments, List<ReplicaSet> sets) {
         public Objects {
             nodes = List.copyOf(nodes);
@@ -58,22 +58,22 @@ public record RackReview(
             sets = List.copyOf(sets);
         }
 
-        /** With the Deployments. */
+        /** Returns a copy with these Deployments. */
         public Objects with(List<Deployment> more) {
             return new Objects(nodes, pods, more, sets);
         }
 
-        /** With the ReplicaSets. */
+        /** Returns a copy with these ReplicaSets. */
         public Objects owned(List<ReplicaSet> more) {
             return new Objects(nodes, pods, deployments, more);
         }
     }
 
     /**
-     * Counts.
+     * Reviews the distribution of pods over racks.
      *
-     * @param label of nodes, which says their rack
-     * @param share of its pods, in percent, that an app may have on one rack
+     * @param label the node label that identifies the rack
+     * @param share the maximum percentage of an app's pods on one rack
      */
     public static RackReview of(Objects objects, String label, int share) {
         Map<String, Node> nodes = new TreeMap<>();
@@ -114,7 +114,7 @@ public record RackReview(
         return new RackReview(racks, unlabelled, others, apps.size(), crowded, single);
     }
 
-    /** Where pods are counted. */
+    /** The nodes and the review's parameters. */
     private record Place(Map<String, Node> nodes, String label, int share) {}
 
     private static Optional<String> rack(Node node, String label) {

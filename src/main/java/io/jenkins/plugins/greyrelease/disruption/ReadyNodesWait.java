@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The wait of a round that may not begin because too many nodes are not Ready. On the maintenance's own executor. */
+/** Delays a round while too many nodes are not Ready. Runs on the maintenance's serial executor. */
 final class ReadyNodesWait {
     private final MaintenanceSpec spec;
     private final DrainContext setting;
@@ -17,17 +17,16 @@ final class ReadyNodesWait {
         this.setting = setting;
     }
 
-    /** Whether a round waits. */
     boolean on() {
         return !down.isEmpty();
     }
 
-    /** The round may begin. */
+    /** Ends the wait. */
     void over() {
         down = Set.of();
     }
 
-    /** It has to wait for one of these; says so if it did not wait for the same before. */
+    /** Waits for any of these nodes, and logs them if the set has changed. */
     void waitFor(TreeSet<String> notReady) {
         if (!on()) {
             since = setting.elapsed();
@@ -39,7 +38,7 @@ final class ReadyNodesWait {
         down = notReady;
     }
 
-    /** Whether others are down now, so that the round is to be planned again. */
+    /** Whether the set of unready nodes has changed, so that the round must be replanned. */
     boolean changed(DrainSnapshot objects) {
         return !NodeHealth.down(objects).equals(down);
     }
@@ -48,7 +47,6 @@ final class ReadyNodesWait {
         return setting.elapsed().minus(since).compareTo(spec.readyTimeout()) >= 0;
     }
 
-    /** Why it stops here. */
     String lateness() {
         return "the next round could not begin within " + Durations.shown(spec.readyTimeout()) + ": nodes " + down
                 + " are not Ready, and they count for maxParallel, which is " + spec.maxParallel()

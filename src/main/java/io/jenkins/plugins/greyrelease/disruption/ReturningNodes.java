@@ -16,42 +16,46 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The nodes of a round after the block, until they can take pods again: Ready, with their DaemonSets' pods, and with
- * another boot id where the block reboots them. A command such as {@code ssh NODE sudo reboot} returns at once, and the
- * cluster notices a silent node only 40 to 50 s later: a node that looks as before is watched for longer than that.
+ * Waits after the block until a round's nodes can be uncordoned. They must be Ready, run their DaemonSet pods, and have
+ * a new boot id if the block reboots them. A command such as {@code ssh NODE sudo reboot} returns immediately, but the
+ * cluster marks an unreachable node only 40 to 50 s later. A node that appears unchanged is therefore watched for
+ * longer than that.
  *
- * <p>Worked example: the block ends, 3 s later the node stops, at 50 s it is marked, at 240 s it is Ready with another
- * boot id: at 250 s it takes pods. A node that the block does not reboot takes pods after 90 s, at once with
+ * <p>Example: the block ends, the node stops after 3 s, is marked NotReady at 50 s, is Ready with a new boot id at 240
+ * s, and is uncordoned at 250 s. A node that the block does not reboot is uncordoned after 90 s, or immediately with
  * {@code reboots: false}.
  *
- * <p>Threads: everything on the maintenance's own executor.
+ * <p>Runs on the maintenance's serial executor.
  */
 final class ReturningNodes {
-    /** So long a node that has started must be well: its first report repeats what was known of its pods before. */
+    /**
+     * A rebooted node must stay healthy for this long, because its first status report repeats the stale state of its
+     * pods.
+     */
     private static final Duration STEADY = Duration.ofSeconds(10);
-    /** So long a node can be down, on its way down included, before anybody notices. */
+    /** The longest time that a node can be shutting down or down before the cluster notices. */
     static final Duration UNNOTICED = Duration.ofSeconds(90);
 
     private final MaintenanceSpec spec;
     private final DrainContext setting;
     private final Map<String, Before> before = new TreeMap<>();
-    /** As they were seen last. */
+    /** The last observed boot ids. */
     private final Map<String, String> boots = new TreeMap<>();
 
     private final Map<String, Duration> readySince = new TreeMap<>();
     private final Map<String, Duration> wellSince = new TreeMap<>();
-    /** When each will have been well for long enough: one look is planned for then. */
+    /** The time at which each node will have been healthy for long enough. One reconcile is scheduled for each. */
     private final Map<String, Duration> sureAt = new TreeMap<>();
 
     private final Map<String, String> away = new TreeMap<>();
     private Duration begun;
 
     /**
-     * A node as the block found it.
+     * The state of a node before the block.
      *
-     * @param boot its boot id; empty: not known
-     * @param daemons uids of the DaemonSets that had pods on it
-     * @param ill those of them whose pods were not ready
+     * @param boot the boot id; empty if unknown
+     * @param daemons the UIDs of the DaemonSets that had pods on the node
+     * @param ill the DaemonSets among those whose pods were not ready
      */
     private record Before(String uid, String boot, Set<String> daemons, Set<String> ill) {}
 
@@ -60,7 +64,7 @@ final class ReturningNodes {
         this.setting = setting;
     }
 
-    /** Notes how the nodes are before the block begins. */
+    /** Records the state of the nodes before the block starts. */
     static ReturningNodes beforeWork(
             Collection<String> nodes, DrainSnapshot objects, MaintenanceSpec spec, DrainContext setting) {
         ReturningNodes back = new ReturningNodes(spec, setting);
@@ -81,7 +85,7 @@ final class ReturningNodes {
         return back;
     }
 
-    /** Goes on after a process that has seen the block end: only what is on the nodes is known. */
+    /** Resumes after another process saw the block end. Only the state stored on the nodes is available. */
     static ReturningNodes afterWork(
             Collection<String> nodes, DrainSnapshot objects, MaintenanceSpec spec, DrainContext setting) {
         ReturningNodes back = new ReturningNodes(spec, setting);
@@ -95,7 +99,7 @@ final class ReturningNodes {
         return back;
     }
 
-    /** The block is through: from now on they are waited for. */
+    /** Starts the wait after the block has finished. */
     void begin() {
         begun = setting.elapsed();
         away.clear();
@@ -103,12 +107,16 @@ final class ReturningNodes {
         setting.lookAfter(spec.readyTimeout());
     }
 
-    /** Those that are not back, as it was seen last. */
+    /** Returns the nodes that had not returned at the last check. */
     Set<String> left() {
         return away.keySet();
     }
 
-    /** Looks at those that are left. @return those that can take pods from now on */
+    /**
+     * Checks the remaining nodes.
+     *
+     * @return the nodes that can be uncordoned now
+     */
     List<String> look(DrainSnapshot objects) {
         List<String> back = new ArrayList<>();
         for (String name : List.copyOf(away.keySet())) {
@@ -128,7 +136,7 @@ final class ReturningNodes {
         Before was = before.get(name);
         boolean another = node == null || !node.getMetadata().getUid().equals(was.uid());
         if (another || !NodeLabels.cordoned(node)) {
-            // it was deleted, or somebody has found it good
+            // The node was deleted, or a user has uncordoned it.
             return Optional.empty();
         }
         String boot = NodeHealth.boot(node);
@@ -163,13 +171,14 @@ final class ReturningNodes {
                 return Optional.of("is Ready, but pod " + DrainedPods.name(pod) + " of its DaemonSet is not");
             }
         }
-        // they are made within seconds; where none comes, none belongs there any more
+        // DaemonSet pods are created within seconds. If a pod does not appear, its DaemonSet no longer targets this
+        // node.
         return missing.isEmpty() || ready.compareTo(UNNOTICED) >= 0
                 ? Optional.empty()
                 : Optional.of("is Ready, but has not all pods of its DaemonSets yet");
     }
 
-    /** @param well for how long nothing has been wrong with it */
+    /** @param well how long the node has been healthy */
     private Optional<String> notSure(Node node, Before was, Duration well) {
         String boot = NodeHealth.boot(node);
         boolean rebooted = !was.boot().isEmpty() && !boot.equals(was.boot());
@@ -204,7 +213,6 @@ final class ReturningNodes {
         return setting.elapsed().minus(begun).compareTo(spec.readyTimeout()) >= 0;
     }
 
-    /** Why it stops here. */
     String lateness() {
         List<String> lines = new ArrayList<>();
         away.forEach((name, why) -> lines.add("node " + name + " " + why));

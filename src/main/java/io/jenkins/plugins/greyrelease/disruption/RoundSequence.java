@@ -13,13 +13,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The rounds of a maintenance, one after the other: cordon, drain, work, wait until the nodes are back. Each round is
- * planned from what is seen then; the first plan only says how many there will be.
+ * Runs the rounds of a maintenance in sequence: cordon, drain, run the block, and wait for the nodes to return. Each
+ * round is planned from the current state; the first plan only estimates the number of rounds.
  *
- * <p>Threads: everything on the maintenance's own executor.
+ * <p>Runs on the maintenance's serial executor.
  */
 final class RoundSequence {
-    /** So long what has changed takes to be seen everywhere. */
+    /** The time allowed for changes to reach all caches. */
     private static final Duration SETTLE = Duration.ofMillis(300);
 
     private final MaintenanceSpec spec;
@@ -39,7 +39,7 @@ final class RoundSequence {
     private boolean busy;
     private String stoppedBy;
 
-    /** @param end called once, when nothing more is to be done */
+    /** @param end called once, when the maintenance ends */
     RoundSequence(
             MaintenanceSpec spec,
             DrainContext setting,
@@ -57,22 +57,22 @@ final class RoundSequence {
         this.writer = new NodeWriter(setting, informers::written);
     }
 
-    /** Whether it has found that it may begin. */
+    /** Whether the initial checks have passed. */
     boolean began() {
         return began;
     }
 
-    /** Whether a write is under way, before whose end nothing is decided. */
+    /** Whether a write is in progress. No decision is made until it completes. */
     boolean busy() {
         return busy;
     }
 
-    /** What it does now, in words; on any thread. */
+    /** Describes the current activity. May be called from any thread. */
     String doing() {
         return doing;
     }
 
-    /** To be followed by a look. */
+    /** The caller must reconcile afterwards. */
     void stop(String by) {
         stoppedBy = stoppedBy == null ? by : stoppedBy;
         if (block != null) {
@@ -80,7 +80,7 @@ final class RoundSequence {
         }
     }
 
-    /** Tells the block that nobody waits for it any more, and hears no more of it. */
+    /** Cancels the block and ignores its result. */
     void close() {
         CompletableFuture<Verdict> open = block;
         block = null;
@@ -93,7 +93,7 @@ final class RoundSequence {
         return tally.result(outcome, reason, round);
     }
 
-    /** Decides what is next; not while it is busy. */
+    /** Decides the next action. Must not be called while {@link #busy} is true. */
     void look() {
         DrainSnapshot objects = informers.objects();
         if (!began) {
@@ -154,7 +154,7 @@ final class RoundSequence {
         hooks.log("round " + tally.number() + " of " + tally.rounds() + ": cordons " + String.join(", ", next.nodes()));
         after(writer.take(next.nodes(), tally.number()), taken -> {
             if (taken.isEmpty()) {
-                // somebody else has cordoned all of them since they were looked at
+                // Another client has cordoned all of these nodes since they were read.
                 again();
             } else {
                 cordoned(taken, informers.objects());
@@ -245,7 +245,7 @@ final class RoundSequence {
         }
     }
 
-    /** The next round is planned from a fresh look: the one before has moved pods. */
+    /** Plans the next round from a new snapshot, because the previous round has moved pods. */
     private void again() {
         busy = true;
         setting.scheduler().after(SETTLE, () -> setting.serial().execute(() -> {
@@ -265,7 +265,8 @@ final class RoundSequence {
     }
 
     /**
-     * All are through: the last mark goes last, so that a process that dies here is not followed by one that begins.
+     * Removes the labels after all nodes are finished. The node marked ENDED is cleaned last, so that a crash here does
+     * not make the next process start over.
      */
     private void tidy(List<String> done) {
         if (done.isEmpty()) {
@@ -283,13 +284,13 @@ final class RoundSequence {
         doing = "uncordons " + leaving.open();
         after(
                 writer.release(leaving.open()),
-                // what the block did to them is not known: they are worked on again
+                // The block's effect on these nodes is unknown, so a rerun works on them again.
                 done -> after(
                         writer.phase(leaving.closed(), NodeLabels.Phase.DRAINING),
                         noted -> end.accept(Outcome.ABORTED, "stopped by " + stoppedBy + "; " + leaving.words())));
     }
 
-    /** Goes on when that is written; nothing else is begun before. */
+    /** Continues after the write completes. Nothing else starts in the meantime. */
     private <T> void after(CompletableFuture<T> writing, Consumer<T> then) {
         busy = true;
         writing.whenComplete((written, failure) -> setting.serial().execute(() -> {

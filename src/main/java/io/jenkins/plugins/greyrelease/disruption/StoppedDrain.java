@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * What a maintenance that is stopped does with its nodes: those that are Ready take pods again. One that is down stays
- * cordoned, since nobody knows how it comes back.
+ * Decides what happens to the nodes of a stopped maintenance. Ready nodes are uncordoned. A node that is down stays
+ * cordoned, because its state after it returns is unknown.
  *
- * @param open lose their marks and take pods again
- * @param closed stay cordoned
+ * @param open the nodes to unlabel and uncordon
+ * @param closed the nodes that stay cordoned
  */
 record StoppedDrain(List<String> open, List<String> closed) {
 
-    /** @param round nodes of the round that is under way */
+    /** @param round the nodes of the round in progress */
     static StoppedDrain of(DrainSnapshot objects, MaintenanceSpec spec, Collection<String> round) {
         NodeChoice choice = NodeChoice.of(objects, spec, new Problems());
         TreeSet<String> down = NodeHealth.down(objects);
@@ -25,7 +25,7 @@ record StoppedDrain(List<String> open, List<String> closed) {
         return new StoppedDrain(open, List.copyOf(down));
     }
 
-    /** For people: what became of the nodes, and what to do. */
+    /** Describes the state of the nodes and the next steps. */
     String words() {
         String back = open.isEmpty() ? "no node had to be uncordoned" : open + " take pods again";
         return closed.isEmpty()

@@ -1,2 +1,2 @@
-/** Disruption budgets: what they allow, what is wrong with them, and how nodes are drained within them. Pure. */
+/** Node maintenance: drains nodes within their pods' disruption budgets, and reviews rack spread and isolated pods. */
 package io.jenkins.plugins.greyrelease.disruption;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What may stand in the way of a drain. */
+/** Tests the conditions that can block a drain. */
 class DrainObstaclesTest {
     private static final String LINE =
             "drain with unmanaged pods, DaemonSets, local storage, a pod that ignores SIGTERM,"

@@ -17,18 +17,21 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A cluster {@code gd9} of six nodes in three racks with the app {@code cart}, and maintenances of it. */
+/**
+ * A fixture that runs maintenances in the cluster {@code gd9}, which has six nodes in three racks and the app
+ * {@code cart}.
+ */
 final class DrainRig implements MaintenanceHooks {
     final Rig rig;
     final ApiServer server;
     final List<String> log = new ArrayList<>();
     final List<List<String>> worked = new ArrayList<>();
-    /** {@code round/rounds} of what was worked on. */
+    /** The {@code round/rounds} of each call of the block. */
     final List<String> numbers = new ArrayList<>();
-    /** How the block ends from now on. */
+    /** The result of later calls of the block. */
     CompletableFuture<Verdict> verdict = CompletableFuture.completedFuture(new Verdict.Passed());
 
-    /** What the block does to each node before it returns. */
+    /** The action that the block performs on each node before it returns. */
     Consumer<String> command = node -> {};
 
     Duration drainTimeout = Duration.ofMinutes(15);
@@ -66,7 +69,10 @@ final class DrainRig implements MaintenanceHooks {
         return new Maintenance(spec, life.cluster(rig.ports.get("gd9")), life.scheduler(rig.time), rig.ids(), this);
     }
 
-    /** As {@code ssh NODE sudo reboot}: it returns at once, the node stops 3 s later and is away for so long. */
+    /**
+     * Behaves like {@code ssh NODE sudo reboot}: it returns immediately, and 3 s later the node goes down for the given
+     * time.
+     */
     void reboot(String node, Duration away) {
         rig.time.after(Duration.ofSeconds(3), () -> {
             kubelet().nodeDown(node);
@@ -74,7 +80,7 @@ final class DrainRig implements MaintenanceHooks {
         });
     }
 
-    /** Its nodes can be stopped and started. */
+    /** Returns the kubelet simulator, which can stop and start nodes. */
     Kubelet kubelet() {
         return rig.clusters.get("gd9").controllers().kubelet();
     }
@@ -85,7 +91,7 @@ final class DrainRig implements MaintenanceHooks {
         return result.join();
     }
 
-    /** Pods there that a drain has to do with. */
+    /** Counts the node's pods that a drain would evict. */
     long podsOn(String node) {
         return server.list(Kind.POD, null, null).stream()
                 .filter(pod -> node.equals(pod.getSpec().getNodeName()) && DrainedPods.moves(pod))
@@ -94,7 +100,7 @@ final class DrainRig implements MaintenanceHooks {
                 .count();
     }
 
-    /** Somebody else does it. */
+    /** Cordons or uncordons a node as another client. */
     void cordon(String node, boolean closed) {
         server.update(
                 "somebody",

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What operators know from {@code kubectl drain}. */
+/** Tests the options that correspond to those of {@code kubectl drain}. */
 class EvictionTermsTest {
     private static final String[] ALL = {
         "gd9-node-1", "gd9-node-2", "gd9-node-3", "gd9-node-4", "gd9-node-5", "gd9-node-6"

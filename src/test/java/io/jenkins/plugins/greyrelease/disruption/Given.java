@@ -12,7 +12,7 @@ import io.jenkins.plugins.greyrelease.disruption.budget.BudgetTerms;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import java.util.Map;
 
-/** Objects of namespace {@code shop} to reason about. */
+/** Builds test objects in the namespace {@code shop}. */
 public final class Given {
     public static final String NAMESPACE = "shop";
 
@@ -53,7 +53,7 @@ public final class Given {
                 .build();
     }
 
-    /** A pod that nobody makes again. */
+    /** Returns a pod without a controller. */
     public static Pod bare(String name, Map<String, String> labels) {
         return new PodBuilder()
                 .withNewMetadata()

@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Builds that run on the nodes come to their end. */
+/** Tests that a drain lets builds on its nodes finish. */
 class JenkinsAgentsTest {
     private final Rig rig = new Rig(11, "gd9").app("cart", 6);
     private final DrainRig drain = new DrainRig(rig);
 
-    /** As Jenkins' Kubernetes plugin makes them. */
+    /** Creates an agent pod as the Jenkins Kubernetes plugin does. */
     private Pod agent(String name, String node) {
         return drain.server.create(
                 "jenkins",
@@ -57,7 +57,7 @@ class JenkinsAgentsTest {
         Pod first = agent("maven-1", "gd9-node-1");
         Pod second = agent("maven-2", "gd9-node-1");
         rig.time.advance(Duration.ofSeconds(30));
-        // bare pods may go, agents all the same may not
+        // force allows evicting bare pods, but still not agents.
         drain.pods = new EvictionTerms(false, true, Optional.empty(), Selector.EVERYTHING, Optional.empty());
         CompletableFuture<MaintenanceResult> result =
                 drain.maintenance(1, "gd9-node-1").start();

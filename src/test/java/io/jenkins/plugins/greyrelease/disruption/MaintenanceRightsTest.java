@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A maintenance with the rights of the example and no others. */
+/** Tests a maintenance with only the example RBAC rules. */
 class MaintenanceRightsTest {
     private final Rig rig = new Rig(7, "gd9").app("cart", 3).settled();
     private final DrainRig drain = new DrainRig(rig);
@@ -19,7 +19,7 @@ class MaintenanceRightsTest {
     @Test
     void theRightsOfTheExampleAreEnoughAndAllOfThemAreNeeded() {
         Granted granted = new Granted("node-maintenance.yaml").in(rig.servers.get("gd9"), Rbac.ANY);
-        // long enough for the lease to be renewed
+        // Run the block for long enough that the Lease is renewed.
         drain.verdict = new CompletableFuture<>();
         rig.time.after(Duration.ofMinutes(1), () -> drain.verdict.complete(new Verdict.Passed()));
 

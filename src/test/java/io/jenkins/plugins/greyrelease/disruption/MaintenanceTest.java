@@ -105,7 +105,10 @@ class MaintenanceTest {
         drain.assertNothingOfOursIsLeft();
     }
 
-    /** Its nodes were rebooted a minute ago: nobody wants that twice. A run that begins later is meant. */
+    /**
+     * The nodes were just rebooted and must not be rebooted again. A run that starts afterwards is intentional, and
+     * repeats the work.
+     */
     @Test
     void askedForTwiceTheSecondWaitsForTheFirstAndFindsItsNodesDone() {
         drain.verdict = new CompletableFuture<>();

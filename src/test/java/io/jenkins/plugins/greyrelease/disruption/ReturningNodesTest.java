@@ -20,13 +20,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A round is over when its nodes are back, not when the block ends. */
+/** Tests that a round ends when its nodes have returned, not when the block ends. */
 class ReturningNodesTest {
     private static final String[] THREE = {"gd9-node-1", "gd9-node-2", "gd9-node-4"};
 
     private final Rig rig = new Rig(7, "gd9").app("cart", 6).settled();
     private final DrainRig drain = new DrainRig(rig);
-    /** Nodes that took pods again while their machine was down. */
+    /** The nodes that were uncordoned while they were down. */
     private final List<String> tooEarly = new ArrayList<>();
 
     private final List<Duration> openedAt = new ArrayList<>();
@@ -64,7 +64,7 @@ class ReturningNodesTest {
         drain.assertNothingOfOursIsLeft();
     }
 
-    /** Back before the cluster has missed it: only the boot id tells. */
+    /** The node returns before the cluster marks it NotReady, so only the boot id shows the reboot. */
     @Test
     void aRebootThatNobodyNoticesIsToldByTheBootId() {
         List<Duration> worked = new ArrayList<>();

@@ -10,46 +10,39 @@ import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A PodDisruptionBudget, read as the eviction API reads it.
- *
- * @param object as the cluster has it
- */
+/** A PodDisruptionBudget, interpreted as the eviction API interprets it. */
 public record Budget(PodDisruptionBudget object) {
-    /** The label by which budgets of our own are told from those of others. */
+    /** The label that distinguishes the budgets created by this tool. */
     public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
-    /** Its value. */
+    /** The value of {@link #MANAGED_BY} on those budgets. */
     public static final String OURS = "grey-release";
 
     private static final PodDisruptionBudgetSpec NO_SPEC = new PodDisruptionBudgetSpec();
 
     /**
-     * What the cluster last counted.
+     * The budget's last computed status.
      *
-     * @param expected pods that there should be
-     * @param healthy pods that are ready and not on their way out
-     * @param needed how many of them must stay
-     * @param allowed how many may go right now
+     * @param expected the expected number of pods
+     * @param healthy the pods that are ready and not terminating
+     * @param needed the number of healthy pods that must remain
+     * @param allowed the number of evictions currently allowed
      */
     public record Standing(int expected, int healthy, int needed, int allowed) {}
 
-    /** Its name. */
     public String name() {
         return object.getMetadata().getName();
     }
 
-    /** Its namespace: it covers pods there only. */
     public String namespace() {
         return object.getMetadata().getNamespace();
     }
 
-    /** How many pods it keeps. */
     public BudgetTerms terms() {
         return BudgetTerms.of(spec());
     }
 
-    /** Its selector; null covers no pod. */
+    /** Returns the selector. A null selector covers no pods. */
     public LabelSelector selector() {
         return spec().getSelector();
     }
@@ -59,10 +52,10 @@ public record Budget(PodDisruptionBudget object) {
     }
 
     /**
-     * Whether it covers a pod of its namespace. In {@code policy/v1} an empty selector covers every pod, an absent one
-     * none. One that cannot be read covers none either, as in the eviction API.
+     * Whether the budget covers a pod in its namespace. In {@code policy/v1}, an empty selector covers every pod and an
+     * absent selector covers none. As in the eviction API, an invalid selector also covers none.
      *
-     * @param labels of the pod; null: none
+     * @param labels the pod's labels; may be null
      */
     public boolean covers(Map<String, String> labels) {
         try {
@@ -72,7 +65,7 @@ public record Budget(PodDisruptionBudget object) {
         }
     }
 
-    /** Whether it covers every pod of its namespace, whatever its labels. */
+    /** Whether the budget covers every pod in its namespace. */
     public boolean coversEverything() {
         LabelSelector selector = selector();
         return selector != null
@@ -82,17 +75,20 @@ public record Budget(PodDisruptionBudget object) {
                         || selector.getMatchExpressions().isEmpty());
     }
 
-    /** Whether a run of ours made it: only such a one is ever changed. */
+    /** Whether this tool created the budget. Other budgets are never modified. */
     public boolean isOurs() {
         return OURS.equals(Workloads.label(object, MANAGED_BY));
     }
 
-    /** Whether pods that are not ready may always go, whatever the others do. */
+    /** Whether unready pods may always be evicted. */
     public boolean letsUnhealthyGo() {
         return "AlwaysAllow".equals(spec().getUnhealthyPodEvictionPolicy());
     }
 
-    /** What the cluster counted for the budget as it is now; empty while it has not yet: until then no pod may go. */
+    /**
+     * Returns the status, or empty if it has not been computed for the current generation. Until then, no pod may be
+     * evicted.
+     */
     public Optional<Standing> standing() {
         PodDisruptionBudgetStatus status = object.getStatus();
         Long generation = object.getMetadata().getGeneration();
@@ -108,7 +104,7 @@ public record Budget(PodDisruptionBudget object) {
                 number(status.getDisruptionsAllowed())));
     }
 
-    /** Why the cluster cannot count its pods, in the cluster's words; until it can, no pod may go. */
+    /** Returns the message of a SyncFailed condition. No pod may be evicted while that condition holds. */
     public Optional<String> uncountable() {
         PodDisruptionBudgetStatus status = object.getStatus();
         if (status == null || status.getConditions() == null) {

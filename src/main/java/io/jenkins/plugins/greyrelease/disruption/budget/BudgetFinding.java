@@ -3,23 +3,23 @@ package io.jenkins.plugins.greyrelease.disruption.budget;
 import java.util.List;
 
 /**
- * Something about the budgets of a namespace that somebody should know.
+ * A problem with the disruption budgets of a namespace.
  *
- * @param flaw of what weight it is
- * @param apps what it is about, such as {@code deployment/cart}; none where a budget covers nothing
- * @param budgets names of the budgets it is about
- * @param problem what is wrong, a sentence without a full stop
- * @param advice what to do about it, likewise
+ * @param flaw the severity
+ * @param apps the affected apps, such as {@code deployment/cart}; empty if a budget covers nothing
+ * @param budgets the names of the affected budgets
+ * @param problem a sentence without a full stop
+ * @param advice the remedy, also without a full stop
  */
 public record BudgetFinding(Flaw flaw, List<String> apps, List<String> budgets, String problem, String advice) {
 
-    /** Of what weight a finding is. */
+    /** The severity of a finding. */
     public enum Flaw {
-        /** Pods of a Deployment are covered by no budget: a drain may take all of them at once. */
+        /** No budget covers a Deployment's pods, so a drain may evict all of them at once. */
         MISSING,
-        /** Pods can never be evicted: the drain of a node waits until somebody changes something. */
+        /** Pods can never be evicted, so a drain is blocked until the configuration changes. */
         BLOCKING,
-        /** What does no harm by itself, or not for long, but is hardly meant so. */
+        /** Harmless or only briefly harmful, but probably unintended. */
         DOUBTFUL
     }
 
@@ -28,7 +28,7 @@ public record BudgetFinding(Flaw flaw, List<String> apps, List<String> budgets, 
         budgets = List.copyOf(budgets);
     }
 
-    /** All of it, for a log. */
+    /** Formats the finding for a log. */
     public String words() {
         return problem + "; " + advice;
     }

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.disruption.budget;
 
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 
-/** A change to a budget of our own that puts something right. */
+/** A corrective change to a budget that this tool manages. */
 public sealed interface BudgetRepair {
 
     /** The budget's name. */
@@ -12,15 +12,15 @@ public sealed interface BudgetRepair {
 
     PodDisruptionBudget budget();
 
-    /** What is done and why, such as {@code made for deployment/cart}. */
+    /** Describes the change and its reason, such as {@code made for deployment/cart}. */
     String words();
 
-    /** One that is missing. */
+    /** Creates a missing budget. */
     record Create(PodDisruptionBudget budget, String words) implements BudgetRepair {}
 
-    /** Another content, under the resourceVersion that was seen. */
+    /** Updates a budget, conditional on the observed resourceVersion. */
     record Change(PodDisruptionBudget seen, PodDisruptionBudget budget, String words) implements BudgetRepair {}
 
-    /** One that is not wanted any more, by the UID that was seen. */
+    /** Deletes an obsolete budget, conditional on the observed UID. */
     record Remove(PodDisruptionBudget budget, String words) implements BudgetRepair {}
 }

@@ -13,9 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Plans what {@code fix} does: each Deployment without a budget gets one, and those that were made like this before are
- * kept as they are asked for now, or go where somebody else's covers the same pods. The selector is the Deployment's
- * own, so that it covers the canary of a release too. It belongs to the Deployment and goes with it.
+ * Plans the changes for {@code fix}. Each Deployment without a budget gets one. Budgets created earlier by this tool
+ * are updated to the requested terms, or deleted if a user's budget covers the same pods. A budget uses the
+ * Deployment's selector, so it also covers the canary of a release. It is owned by the Deployment and is deleted with
+ * it.
  */
 final class BudgetRepairs {
     private static final String PREFIX = Budget.OURS + "-";
@@ -72,7 +73,7 @@ final class BudgetRepairs {
         }
     }
 
-    /** Those over the pods that it makes, or has. */
+    /** Returns the budgets that cover the app's pod template or its existing pods. */
     private List<Budget> over(GuardedApp app) {
         Stream<Budget> made = budgets.over(objects.namespace(), app.labels()).stream();
         Stream<Budget> there =
@@ -111,7 +112,7 @@ final class BudgetRepairs {
                 .build();
     }
 
-    /** Pods that are not ready may always go: a broken app must not hold up a drain. */
+    /** Unready pods may always be evicted, so that a broken app does not block a drain. */
     private PodDisruptionBudgetSpec spec(GuardedApp app) {
         String amount = wanted.amount();
         return new PodDisruptionBudgetSpecBuilder()
@@ -122,7 +123,9 @@ final class BudgetRepairs {
                 .build();
     }
 
-    /** A server that does not know the policy for unready pods leaves it out: that is no difference. */
+    /**
+     * A server that does not support unhealthyPodEvictionPolicy drops the field, which does not count as a difference.
+     */
     private boolean isAsWanted(Budget budget, GuardedApp app) {
         String policy = budget.object().getSpec() == null
                 ? null

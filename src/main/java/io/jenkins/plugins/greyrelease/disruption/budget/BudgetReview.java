@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is wrong with the budgets of a namespace, and what may be done about it without touching anybody else's.
+ * The problems with a namespace's budgets, and the repairs that are possible without changing users' own budgets.
  *
- * @param apps how many Deployments were looked at, canaries not counted
- * @param findings the weightiest first
- * @param repairs what would put right what can be put right
- * @param left findings that the repairs leave
+ * @param apps the number of Deployments reviewed, excluding canaries
+ * @param findings most severe first
+ * @param repairs the changes that fix the fixable findings
+ * @param left the findings that remain after the repairs
  */
 public record BudgetReview(
         int apps, List<BudgetFinding> findings, List<BudgetRepair> repairs, List<BudgetFinding> left) {
@@ -21,10 +21,10 @@ public record BudgetReview(
     }
 
     /**
-     * Looks at a namespace.
+     * Reviews a namespace.
      *
-     * @param wanted terms of budgets that are made
-     * @param app the one Deployment that matters; empty: all
+     * @param wanted the terms for new budgets
+     * @param app the only Deployment to review; empty for all
      */
     public static BudgetReview of(BudgetSnapshot objects, BudgetTerms wanted, Optional<String> app) {
         List<BudgetRepair> repairs = BudgetRepairs.of(objects, wanted, app);

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds what is wrong with budgets. Where an autoscaler scales an app, what counts is what is left at its minimum. */
+/** Finds problems with budgets. An autoscaled app is evaluated at its minimum replica count. */
 final class BudgetRules {
     private final Budgets budgets;
     private final List<GuardedApp> apps;
@@ -30,7 +30,7 @@ final class BudgetRules {
         this.only = only;
     }
 
-    /** What was found, the weightiest first. */
+    /** Returns the findings, most severe first. */
     static List<BudgetFinding> findings(BudgetSnapshot objects, Optional<String> only) {
         BudgetRules rules = new BudgetRules(objects, only);
         rules.apps.stream().filter(rules::isMeant).forEach(rules::app);
@@ -81,7 +81,7 @@ final class BudgetRules {
         }
     }
 
-    /** Names of the budgets that share a pod; none if no two do. */
+    /** Returns the names of the budgets that cover the same pod, or an empty set if there is no overlap. */
     private Set<String> several(List<Pod> own, List<Budget> covering) {
         Set<String> names = new TreeSet<>();
         if (covering.size() > 1) {
@@ -142,16 +142,19 @@ final class BudgetRules {
     }
 
     /**
-     * What a budget covers.
+     * The apps and pods that a budget covers.
      *
-     * @param strays pods that belong to none of these
+     * @param strays covered pods that belong to none of these apps
      */
     private record Covered(List<GuardedApp> apps, List<Pod> strays) {
         List<String> titles() {
             return apps.stream().map(GuardedApp::title).toList();
         }
 
-        /** Pods when all is well: a minimum in pods counts those that are there, everything else the controllers. */
+        /**
+         * Returns the expected pod count. An integer minAvailable counts existing pods; all other terms count the
+         * controllers' replicas.
+         */
         int expected(Budget budget) {
             int wanted = apps.stream().mapToInt(GuardedApp::fewest).sum();
             return counts(budget) ? wanted + strays.size() : wanted;
@@ -163,7 +166,7 @@ final class BudgetRules {
         }
     }
 
-    /** Names of the pods that it covers and that nobody makes again. */
+    /** Returns the names of the covered pods that have no controller. */
     private List<String> unmanaged(Budget budget) {
         return covers(budget)
                 .filter(pod -> pod.getMetadata().getOwnerReferences().stream()
@@ -227,14 +230,14 @@ final class BudgetRules {
                         : advice);
     }
 
-    /** Where fewer pods are left at times than run now. */
+    /** Returns a note if the autoscaler's minimum differs from the current replica count. */
     private static String minimum(Covered covered) {
         int now = covered.apps.stream().mapToInt(GuardedApp::replicas).sum();
         int fewest = covered.apps.stream().mapToInt(GuardedApp::fewest).sum();
         return now == fewest ? "" : " pods at the autoscaler's minimum (" + now + " run now)";
     }
 
-    /** What the cluster counted; a budget that is in no cluster yet was never counted. */
+    /** Checks the budget's status. A budget that has not been created yet has none. */
     private void counted(Budget budget, Covered covered) {
         if (budget.object().getMetadata().getResourceVersion() == null) {
             return;

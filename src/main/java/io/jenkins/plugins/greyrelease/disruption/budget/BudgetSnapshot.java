@@ -11,13 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What was seen of one namespace of one cluster.
+ * A snapshot of one namespace in one cluster.
  *
- * @param deployments all, canaries among them
- * @param statefulSets all
- * @param pods all
- * @param budgets all
- * @param minimums the fewest pods that autoscalers leave, by the name of their Deployment
+ * @param deployments including canaries
+ * @param minimums the autoscalers' minimum replicas, by Deployment name
  */
 public record BudgetSnapshot(
         String namespace,
@@ -35,7 +32,7 @@ public record BudgetSnapshot(
         minimums = Map.copyOf(minimums);
     }
 
-    /** What would be seen once these repairs are done, and counted. */
+    /** Returns the expected snapshot after these repairs. */
     BudgetSnapshot after(List<BudgetRepair> repairs) {
         List<PodDisruptionBudget> left = new ArrayList<>(budgets);
         for (BudgetRepair repair : repairs) {
@@ -49,7 +46,7 @@ public record BudgetSnapshot(
         return new BudgetSnapshot(namespace, deployments, statefulSets, pods, left, minimums);
     }
 
-    /** A budget as no cluster has it: nothing was counted for it, so its status says nothing. */
+    /** Strips the resourceVersion and status, because the cluster has not computed a status for the changed budget. */
     private static PodDisruptionBudget unseen(PodDisruptionBudget budget) {
         return new PodDisruptionBudgetBuilder(budget)
                 .withMetadata(new ObjectMetaBuilder(budget.getMetadata())

@@ -4,23 +4,23 @@ import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 
 /**
- * How many pods a budget wants to keep, as Kubernetes counts it ({@code getExpectedPodCount} in
- * pkg/controller/disruption/disruption.go, 1.34): percentages round up, on both sides.
+ * The terms of a budget, evaluated as Kubernetes does ({@code getExpectedPodCount} in
+ * pkg/controller/disruption/disruption.go, 1.34). Percentages round up for both fields.
  *
- * <p>Worked examples, of 5 pods: {@code maxUnavailable: 50%} is 3 (2.5 rounded up), so 2 are needed and 3 may go;
- * {@code minAvailable: 50%} needs 3 and lets 2 go. Of 1 pod, {@code maxUnavailable: 50%} lets it go,
- * {@code minAvailable: 50%} does not.
+ * <p>Examples with 5 pods: {@code maxUnavailable: 50%} is 3 (2.5 rounded up), so 2 are needed and 3 may be evicted;
+ * {@code minAvailable: 50%} needs 3 and allows 2 evictions. With 1 pod, {@code maxUnavailable: 50%} allows its eviction
+ * and {@code minAvailable: 50%} does not.
  *
- * @param measure what the amount means
- * @param amount a count such as {@code 2}, or a percentage such as {@code 50%}; empty without terms
+ * @param measure the field that is set
+ * @param amount a count such as {@code 2} or a percentage such as {@code 50%}; empty if neither field is set
  */
 public record BudgetTerms(Measure measure, String amount) {
 
-    /** What an amount means. */
+    /** The budget field that holds the amount. */
     public enum Measure {
         MAX_UNAVAILABLE("maxUnavailable"),
         MIN_AVAILABLE("minAvailable"),
-        /** Neither is set: Kubernetes then lets no pod go. */
+        /** Neither field is set, in which case Kubernetes allows no evictions. */
         NONE("");
 
         private final String field;
@@ -30,12 +30,10 @@ public record BudgetTerms(Measure measure, String amount) {
         }
     }
 
-    /** Terms that let so many go. */
     public static BudgetTerms maxUnavailable(String amount) {
         return new BudgetTerms(Measure.MAX_UNAVAILABLE, amount);
     }
 
-    /** The terms of a budget. */
     static BudgetTerms of(PodDisruptionBudgetSpec spec) {
         if (spec.getMaxUnavailable() != null) {
             return maxUnavailable(text(spec.getMaxUnavailable()));
@@ -50,10 +48,10 @@ public record BudgetTerms(Measure measure, String amount) {
     }
 
     /**
-     * How many healthy pods are needed.
+     * Returns the number of healthy pods required.
      *
-     * @param expected how many there are when all is well, 0 or more
-     * @return 0 or more; more than {@code expected} if the budget can never be kept
+     * @param expected the expected pod count, 0 or more
+     * @return 0 or more; greater than {@code expected} if the budget can never be met
      */
     public int needed(int expected) {
         return switch (measure) {
@@ -64,15 +62,15 @@ public record BudgetTerms(Measure measure, String amount) {
     }
 
     /**
-     * How many may go at once when all are healthy; 0 is a budget that blocks every drain, unless nothing is there.
+     * Returns how many pods may be evicted at once when all are healthy. If pods exist, 0 blocks every drain.
      *
-     * @param expected how many there are, 0 or more
+     * @param expected the expected pod count, 0 or more
      */
     public int slack(int expected) {
         return Math.max(0, expected - needed(expected));
     }
 
-    /** As a manifest has it, such as {@code maxUnavailable: 1}. */
+    /** Formats the terms as in a manifest, such as {@code maxUnavailable: 1}. */
     public String words() {
         return measure == Measure.NONE ? "neither maxUnavailable nor minAvailable" : measure.field + ": " + amount;
     }

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** All disruption budgets of a cluster, or of a namespace, and which of them cover what. Immutable. */
+/** An immutable index of the disruption budgets in a cluster or namespace. */
 public final class Budgets {
     private final List<Budget> all;
-    /** By namespace and one label that the selector demands; by namespace alone where it demands none. */
+    /** Keyed by namespace and one label that the selector requires, or by namespace alone if it requires none. */
     private final Map<String, List<Budget>> buckets = new HashMap<>();
 
     private Budgets(List<Budget> all) {
@@ -22,7 +22,7 @@ public final class Budgets {
                 buckets.computeIfAbsent(bucket(each), key -> new ArrayList<>()).add(each));
     }
 
-    /** These budgets, of any namespaces. */
+    /** Indexes budgets from any namespaces. */
     public static Budgets of(Collection<PodDisruptionBudget> budgets) {
         return new Budgets(budgets.stream()
                 .map(Budget::new)
@@ -30,20 +30,23 @@ public final class Budgets {
                 .toList());
     }
 
-    /** All of them, by namespace and name. */
+    /** Returns all budgets, sorted by namespace and name. */
     public List<Budget> all() {
         return all;
     }
 
-    /** Those that cover a pod, by name. With more than one, the eviction API lets it never go (it answers 500). */
+    /**
+     * Returns the budgets that cover a pod, sorted by name. If there are several, the eviction API always fails with
+     * status 500.
+     */
     public List<Budget> over(Pod pod) {
         return over(pod.getMetadata().getNamespace(), pod.getMetadata().getLabels());
     }
 
     /**
-     * Those that cover a pod with these labels, by name.
+     * Returns the budgets that cover a pod with these labels, sorted by name.
      *
-     * @param labels null: none
+     * @param labels may be null
      */
     public List<Budget> over(String namespace, Map<String, String> labels) {
         List<Budget> candidates = new ArrayList<>(buckets.getOrDefault(namespace, List.of()));

@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An app that budgets are about: a Deployment, with the canary of a release that is in progress, or a StatefulSet.
+ * An app that a budget can protect: a Deployment, including the canary of a release in progress, or a StatefulSet.
  *
- * @param object the Deployment that is the app's own, or the StatefulSet
- * @param isDeployment whether budgets may be made for it; a StatefulSet is only reported
- * @param selector of its pods, the canary's too
- * @param labels of the pods that it makes now
- * @param replicas that its controllers want, the canary's added: what Kubernetes takes a percentage of
- * @param fewest as many, or what its autoscaler goes down to: what a budget must still let be drained
+ * @param object the stable Deployment or the StatefulSet
+ * @param isDeployment whether budgets may be created for the app; a StatefulSet is only reported
+ * @param selector matches the app's pods, including the canary's
+ * @param labels the labels of the current pod template
+ * @param replicas the desired replicas including the canary, on which Kubernetes bases percentages
+ * @param fewest the autoscaler's minimum, or else {@code replicas}; the budget must still allow a drain at this size
  */
 record GuardedApp(
         HasMetadata object,
@@ -34,7 +34,10 @@ record GuardedApp(
         int replicas,
         int fewest) {
 
-    /** All apps of a namespace, Deployments first, by name. What is being deleted is none any more. */
+    /**
+     * Returns the apps of a namespace, Deployments first and sorted by name. Objects that are being deleted are
+     * omitted.
+     */
     static List<GuardedApp> of(List<Deployment> deployments, List<StatefulSet> statefulSets) {
         List<GuardedApp> apps = new ArrayList<>();
         deployments.stream()
@@ -65,7 +68,7 @@ record GuardedApp(
                 own, true, own.getSpec().getSelector(), labels(own.getSpec().getTemplate()), replicas, replicas);
     }
 
-    /** The Deployment whose release made this one, if it is a canary. */
+    /** Returns the stable Deployment if the given Deployment is a canary. */
     private static Optional<Deployment> ownersOf(Deployment canary, List<Deployment> all) {
         String release = label(canary, ReleaseLabels.RELEASE);
         if (release == null || !Workloads.isCanary(canary)) {
@@ -92,25 +95,24 @@ record GuardedApp(
     }
 
     /**
-     * The same with an autoscaler that goes down to so many pods. One that lets all of them go has one pod before that;
-     * where none are wanted, Kubernetes does not scale.
+     * Returns a copy with an autoscaler's minimum. A minimum of 0 counts as 1, the last size before zero. An app with 0
+     * replicas is not autoscaled.
      */
     GuardedApp scaledTo(int minimum) {
         return new GuardedApp(
                 object, isDeployment, selector, labels, replicas, replicas == 0 ? 0 : Math.max(1, minimum));
     }
 
-    /** Its name. */
     String name() {
         return object.getMetadata().getName();
     }
 
-    /** {@code deployment/cart}. */
+    /** Returns a name such as {@code deployment/cart}. */
     String title() {
         return (isDeployment ? "deployment/" : "statefulset/") + name();
     }
 
-    /** Whether a pod is one of its own. */
+    /** Whether the pod belongs to this app. */
     boolean has(Pod pod) {
         return Selector.matches(selector, pod.getMetadata().getLabels());
     }

@@ -1,2 +1,2 @@
-/** What PodDisruptionBudgets allow, and what is wrong with them. Pure. */
+/** Evaluates PodDisruptionBudgets, finds problems with them and plans repairs. Performs no I/O. */
 package io.jenkins.plugins.greyrelease.disruption.budget;

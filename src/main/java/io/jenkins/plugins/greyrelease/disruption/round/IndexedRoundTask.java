@@ -7,18 +7,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A {@link RoundTask} with numbers in place of names, for the planner: nodes, pods and budgets are counted from 0. */
+/** A {@link RoundTask} in which nodes, pods and budgets are replaced by zero-based indexes, for the planner. */
 final class IndexedRoundTask {
     final RoundTask task;
-    /** By node. */
+    /** The rack of each node. */
     final int[] rack;
-    /** By pod: its node; -1 where that is not known. */
+    /** The node of each pod, or -1 if unknown. */
     final int[] home;
-    /** By pod. */
+    /** The budgets of each pod. */
     final int[][] budgets;
-    /** By budget: how many may be away at once, from 1. */
+    /** The number of pods that each budget allows to be evicted at once, at least 1. */
     final int[] atOnce;
-    /** Rack names by number, in order of their names. */
+    /** The rack names by index, sorted. */
     final List<String> racks;
 
     IndexedRoundTask(RoundTask task) {
@@ -72,7 +72,7 @@ final class IndexedRoundTask {
         return task.tenants().get(pod);
     }
 
-    /** Numbers of the nodes to be drained. */
+    /** Returns the indexes of the nodes to drain. */
     List<Integer> toDrain() {
         List<Integer> found = new ArrayList<>();
         for (int node = 0; node < nodes(); node++) {
@@ -83,7 +83,7 @@ final class IndexedRoundTask {
         return found;
     }
 
-    /** By node: how many pods of which budget are on it, as pairs (budget, count). */
+    /** Returns the number of pods per budget on each node, as flattened (budget, count) pairs. */
     int[][] counts(List<List<Integer>> residents) {
         int[][] counts = new int[nodes()][];
         int[] tally = new int[atOnce.length];
@@ -108,7 +108,7 @@ final class IndexedRoundTask {
         return counts;
     }
 
-    /** By node: the pods on it at first. */
+    /** Returns the pods that are initially on each node. */
     List<List<Integer>> residents() {
         List<List<Integer>> residents = new ArrayList<>();
         for (int node = 0; node < nodes(); node++) {

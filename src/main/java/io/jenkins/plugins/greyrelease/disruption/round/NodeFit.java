@@ -16,15 +16,14 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * Which nodes a pod may run on, by its selector, its affinity and its tolerations. Pods that say the same are equal
- * here.
+ * The node selector, node affinity and tolerations that determine where a pod may run. Pods with the same constraints
+ * have equal instances.
  */
 public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms, List<Toleration> tolerations) {
     private static final String HOSTNAME = "kubernetes.io/hostname";
     private static final long USUAL_PODS = 110;
     private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
 
-    /** What a pod says. */
     public static NodeFit of(PodSpec pod) {
         return new NodeFit(
                 Objects.requireNonNullElse(pod.getNodeSelector(), Map.of()),
@@ -32,7 +31,7 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
                 Objects.requireNonNullElse(pod.getTolerations(), List.of()));
     }
 
-    /** Whether two pods of the same app may not be on one node. */
+    /** Whether a required anti-affinity keeps the app's pods on different nodes. */
     public static boolean apart(PodSpec pod) {
         Affinity affinity = pod.getAffinity();
         return affinity != null
@@ -42,7 +41,7 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
                         .anyMatch(each -> HOSTNAME.equals(each.getTopologyKey()));
     }
 
-    /** What a pod asks for, as the scheduler counts it. */
+    /** Returns the pod's requests as the scheduler counts them. */
     public static ResourceAmount wants(PodSpec pod) {
         Map<String, BigDecimal> requests = PodResources.requests(pod);
         return new ResourceAmount(
@@ -53,7 +52,7 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
                 1);
     }
 
-    /** What a node has for pods, those that are there included. */
+    /** Returns the node's allocatable resources, without subtracting its current pods. */
     public static ResourceAmount room(Node node) {
         Map<String, Quantity> has = node.getStatus() == null || node.getStatus().getAllocatable() == null
                 ? Map.of()
@@ -64,7 +63,7 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
                 has.containsKey("pods") ? amount(has.get("pods"), 1) : USUAL_PODS);
     }
 
-    /** A quantity in units of which {@code unit} make one: 250m of CPU with 1000 is 250. */
+    /** Scales a quantity by {@code unit}: 250m of CPU with a unit of 1000 is 250. */
     private static long amount(Quantity quantity, long unit) {
         return quantity == null
                 ? 0
@@ -73,7 +72,7 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
                         .longValue();
     }
 
-    /** Whether the pod may run there; a cordon does not count. */
+    /** Whether the pod may run on the node, ignoring a cordon. */
     public boolean allows(Node node) {
         return selects(node) && tolerates(node);
     }
@@ -137,7 +136,7 @@ public record NodeFit(Map<String, String> selector, List<NodeSelectorTerm> terms
                 : node.getSpec().getTaints();
         return taints.stream()
                 .filter(each -> "NoSchedule".equals(each.getEffect()) || "NoExecute".equals(each.getEffect()))
-                // a cordon's own taint goes with it
+                // This taint is removed together with the cordon.
                 .filter(each -> !"node.kubernetes.io/unschedulable".equals(each.getKey()))
                 .allMatch(taint -> tolerations.stream().anyMatch(each -> tolerates(each, taint)));
     }

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * Where the pods are while rounds are planned: nodes are cleared one by one, their pods seated on the others. An
- * estimate of what the scheduler will do: the emptiest node that the pod may have.
+ * Simulates pod placement while rounds are planned. Nodes are emptied one by one, and each pod moves to the emptiest
+ * eligible node, as an estimate of the scheduler's choice.
  */
 final class PodPlacement {
     private final IndexedRoundTask numbered;
@@ -18,7 +18,7 @@ final class PodPlacement {
     private final long[] slots;
     private final List<List<Integer>> pods;
     private final List<Map<String, Integer>> apart = new ArrayList<>();
-    /** Nodes that are to be drained and have not been: pods seated there move again. */
+    /** The nodes that have yet to be drained. Pods placed on them must move again. */
     private final boolean[] coming;
 
     private final boolean[] away;
@@ -48,15 +48,15 @@ final class PodPlacement {
         }
     }
 
-    /** By node: who is there now. */
+    /** Returns the pods currently on each node. */
     List<List<Integer>> pods() {
         return pods;
     }
 
     /**
-     * Closes a node and moves its pods to others.
+     * Cordons a node and moves its pods to other nodes.
      *
-     * @return a pod that finds no room; then nothing was moved, and the node is as it was. Empty: the node is clear
+     * @return a pod that does not fit anywhere, in which case nothing is changed; empty on success
      */
     OptionalInt clear(int node) {
         boolean wasAway = away[node];
@@ -85,7 +85,7 @@ final class PodPlacement {
                 .toList();
     }
 
-    /** Closes a node whatever becomes of its pods: they are counted no more. */
+    /** Cordons a node and drops its pods from the simulation. */
     void abandon(int node) {
         away[node] = true;
         for (int pod : pods.get(node)) {
@@ -94,7 +94,7 @@ final class PodPlacement {
         pods.get(node).clear();
     }
 
-    /** A round is over: its nodes take pods again, and are not drained a second time. */
+    /** Uncordons a node after its round, and marks it as drained. */
     void reopen(int node) {
         away[node] = false;
         coming[node] = false;
@@ -118,7 +118,7 @@ final class PodPlacement {
         }
     }
 
-    /** The emptiest node, those that need not be drained any more first; -1: none. */
+    /** Returns the emptiest eligible node, preferring nodes that will not be drained later, or -1 if there is none. */
     private int place(int pod) {
         RoundTask.Tenant tenant = numbered.tenant(pod);
         ResourceAmount wants = tenant.wants();

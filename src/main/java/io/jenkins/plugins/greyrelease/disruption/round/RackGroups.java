@@ -7,20 +7,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Which racks must not be drained at the same time: what spreads over racks does so in order to lose one at most. Racks
- * belong to one group if some budget has pods on nodes to be drained in both, directly or by way of others; the racks
- * of a group are drained one after another, groups side by side.
+ * Determines which racks must not be drained at the same time, because an app spreads over racks in order to lose at
+ * most one. Racks are in the same group if a budget has pods on nodes to be drained in both, directly or transitively.
+ * The racks of a group are drained sequentially, and different groups in parallel.
  *
- * <p>Worked example: {@code cart} has pods on n1 (rack a) and n2 (rack b), {@code mail} on n2 and n3 (rack c), {@code
- * batch} on n4 (rack d) alone. Groups: {a, b, c} and {d}. With maxParallel 2 the rounds are n1+n4, n2, n3.
+ * <p>Example: {@code cart} has pods on n1 (rack a) and n2 (rack b), {@code mail} on n2 and n3 (rack c), and
+ * {@code batch} only on n4 (rack d). The groups are {a, b, c} and {d}. With maxParallel 2, the rounds are n1+n4, n2,
+ * n3.
  */
 final class RackGroups {
     private RackGroups() {}
 
     /**
-     * The groups, each with its racks in order; only racks that have a node to be drained.
+     * Returns the groups with their racks in order. Includes only racks with a node to drain.
      *
-     * @param counts as {@link IndexedRoundTask#counts} has them
+     * @param counts the result of {@link IndexedRoundTask#counts}
      */
     static List<List<Integer>> of(IndexedRoundTask numbered, int[][] counts) {
         int[] group = new int[numbered.racks.size()];

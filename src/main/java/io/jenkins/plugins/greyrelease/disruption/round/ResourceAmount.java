@@ -1,26 +1,26 @@
 package io.jenkins.plugins.greyrelease.disruption.round;
 
 /**
- * Room that a node has or that a pod asks for.
+ * A node's capacity or a pod's request.
  *
- * @param milliCpu thousandths of a core
- * @param memory bytes
- * @param pods how many pods
+ * @param memory in bytes
+ * @param pods the number of pod slots
  */
 public record ResourceAmount(long milliCpu, long memory, long pods) {
     public static final ResourceAmount NONE = new ResourceAmount(0, 0, 0);
 
-    /** Both together. */
     public ResourceAmount plus(ResourceAmount other) {
         return new ResourceAmount(milliCpu + other.milliCpu, memory + other.memory, pods + other.pods);
     }
 
-    /** What is left; less than 0 where more was taken than there is. */
+    /** Subtracts an amount. The result may be negative. */
     public ResourceAmount minus(ResourceAmount other) {
         return new ResourceAmount(milliCpu - other.milliCpu, memory - other.memory, pods - other.pods);
     }
 
-    /** Whether {@code wanted} finds room here. What a pod does not ask for it gets even where nothing is left. */
+    /**
+     * Whether the request fits into this capacity. A resource that is not requested always fits, even if none is left.
+     */
     public boolean holds(ResourceAmount wanted) {
         return (wanted.milliCpu == 0 || wanted.milliCpu <= milliCpu)
                 && (wanted.memory == 0 || wanted.memory <= memory)

@@ -4,17 +4,18 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A lower bound of the number of rounds.
+ * Computes a lower bound for the number of rounds.
  *
- * <p>K nodes at most are away at once: {@code maxParallel}, or fewer where the rest must have room for all that runs. A
- * rack with n nodes to be drained takes at least ⌈n / K⌉ rounds, and for each budget that has P pods on them and lets A
- * go at once at least ⌈P / A⌉; a node that has more than A of them is drained in slices and alone: it counts as one
- * round by itself. Racks of one {@link RackGroups group} are drained one after another, so their rounds add up:
- *
+ * <p>At most K nodes are out of service at once. K is {@code maxParallel}, or less if the other nodes would lack
+ * capacity for all pods. A rack with n nodes to drain takes at least ⌈n / K⌉ rounds. It also takes at least ⌈P / A⌉
+ * rounds for each budget that has P pods on those nodes and allows A evictions at once. A node with more than A of
+ * these pods is drained alone, in several steps, and counts as one round. The racks of one {@link RackGroups group} are
+ * drained sequentially, so their rounds add up:
  * <pre>bound = max( ⌈N / K⌉, max over groups Σ over racks max( ⌈n / K⌉, max over budgets ⌈P / A⌉ ) )</pre>
  *
- * <p>Worked example: racks a and b with 10 nodes each to be drained, K = 4; one app has 8 pods in rack a and 2 in rack
- * b, and 2 may go at once. Rack a: max(⌈10/4⌉, ⌈8/2⌉) = 4; rack b: max(3, 1) = 3; both share the app: 7 rounds.
+ * <p>Example: racks a and b each have 10 nodes to drain, and K = 4. One app has 8 pods in rack a and 2 in rack b, and
+ * allows 2 evictions at once. Rack a takes max(⌈10/4⌉, ⌈8/2⌉) = 4 rounds, and rack b takes max(3, 1) = 3. The racks
+ * share the app, so the bound is 7.
  */
 final class RoundBound {
     private RoundBound() {}
@@ -59,8 +60,8 @@ final class RoundBound {
     }
 
     /**
-     * How many nodes may be away at once at most: as many of the smallest ones as fit into what is free in the whole
-     * cluster. 10 nodes of 8 cores, 60 cores asked for: 20 are free, so 2.
+     * Returns the maximum number of nodes that can be out of service at once, by fitting the smallest nodes into the
+     * cluster's free capacity. Example: 10 nodes of 8 cores with 60 cores requested leave 20 free, so the result is 2.
      */
     static int atOnce(IndexedRoundTask numbered) {
         ResourceAmount free = ResourceAmount.NONE;
@@ -87,7 +88,10 @@ final class RoundBound {
         return Math.max(1, Math.min(numbered.task.maxParallel(), fitting + closed));
     }
 
-    /** Whether what is on this node needs room: on one that is closed and stays as it is, it has its own. */
+    /**
+     * Whether the pods on this node use the cluster's schedulable capacity. Pods on a cordoned node that is not drained
+     * do not.
+     */
     private static boolean counts(IndexedRoundTask numbered, int node) {
         return node >= 0 && (numbered.node(node).open() || numbered.node(node).drained());
     }

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The rounds of a drain.
+ * The planned rounds of a drain.
  *
- * @param rounds names of the nodes that are drained together; every node to be drained once
- * @param bound no plan has fewer rounds, see {@link RoundBound}
- * @param crowded by node: a pod of it that finds no room on the nodes left, even if the node is drained alone
+ * @param rounds the names of the nodes in each round; every node to drain appears once
+ * @param bound the lower bound for the number of rounds, see {@link RoundBound}
+ * @param crowded maps a node to one of its pods that fits on no other node, even if the node is drained alone
  */
 public record RoundPlan(List<List<String>> rounds, int bound, Map<String, String> crowded) {
     public RoundPlan {
@@ -16,7 +16,7 @@ public record RoundPlan(List<List<String>> rounds, int bound, Map<String, String
         crowded = Map.copyOf(crowded);
     }
 
-    /** How many times the bound there are; 1 is the best that can be, also where there is nothing to do. */
+    /** Returns the ratio of rounds to the lower bound. 1 is optimal, and is also returned for an empty plan. */
     public double ratio() {
         return bound == 0 ? 1 : (double) rounds.size() / bound;
     }

@@ -10,21 +10,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Plans the rounds of a drain: greedily, the nodes that hold the scarcest budgets first. A round has
+ * Plans the rounds of a drain greedily, starting with the nodes whose budgets are the most constrained. A round has:
  *
  * <ul>
  *   <li>at most {@code maxParallel} nodes;
- *   <li>of each budget at most as many pods as may go at once; a node that has more by itself is the only one of the
- *       round with pods of that budget, and is drained in slices;
- *   <li>nodes of one rack only among racks that share an app, see {@link RackGroups};
- *   <li>only nodes whose pods find room on those left, the ones already moved in this round counted.
+ *   <li>no more pods of a budget than it allows to be evicted at once. A node that exceeds this by itself is the
+ *       round's only node with pods of that budget, and is drained in several steps;
+ *   <li>nodes from only one of the racks that share an app, see {@link RackGroups};
+ *   <li>only nodes whose pods fit on the other nodes, including the pods already moved in this round.
  * </ul>
  *
- * <p>A later round begins with the pods where the rounds before have seated them. A pure function: the same task, the
- * same plan.
+ * <p>Each round starts from the placement that the previous rounds produced. The planner is deterministic.
  *
- * <p>Worked example: four nodes of one rack, maxParallel 2, {@code cart} with one pod on each, 1 of which may go at
- * once ({@code maxUnavailable: 25%}): four rounds of one node. With 2 at once: two rounds of two.
+ * <p>Example: four nodes in one rack, maxParallel 2, and {@code cart} with one pod on each node. If 1 pod may be
+ * evicted at once ({@code maxUnavailable: 25%}), there are four rounds of one node. If 2 may, there are two rounds of
+ * two nodes.
  */
 public final class RoundPlanner {
     private static final int ATTEMPTS = 5;
@@ -33,7 +33,10 @@ public final class RoundPlanner {
     private final PodPlacement seating;
     private final Map<String, String> crowded = new TreeMap<>();
     private final int[] used;
-    /** By node: how often it was among the last of its rack in attempts before; such nodes come first then. */
+    /**
+     * For each node, how often earlier attempts put it in the last round of its rack. Such nodes get priority in the
+     * next attempt.
+     */
     private final int[] urgency;
 
     private int[][] counts;
@@ -45,11 +48,7 @@ public final class RoundPlanner {
         this.used = new int[numbered.atOnce.length];
     }
 
-    /**
-     * Plans.
-     *
-     * @throws IllegalArgumentException if a pod names a budget of which nothing is said
-     */
+    /** @throws IllegalArgumentException if a pod refers to an unknown budget */
     public static RoundPlan plan(RoundTask task) {
         IndexedRoundTask numbered = new IndexedRoundTask(task);
         int[] urgency = new int[numbered.nodes()];
@@ -84,7 +83,7 @@ public final class RoundPlanner {
         return left.stream().noneMatch(other -> numbered.rack[other] == numbered.rack[node]);
     }
 
-    /** Of each group the nodes left in its first rack that has any. */
+    /** Returns, for each group, the remaining nodes of its first unfinished rack. */
     private List<Integer> candidates(List<List<Integer>> groups, TreeSet<Integer> left) {
         List<Integer> found = new ArrayList<>();
         for (List<Integer> group : groups) {
@@ -101,7 +100,9 @@ public final class RoundPlanner {
         return byScarcity(found);
     }
 
-    /** Nodes whose budgets need most rounds first, then those with most pods to move. */
+    /**
+     * Sorts nodes by the number of rounds that their budgets need, then by the number of pods to move, both descending.
+     */
     private List<Integer> byScarcity(List<Integer> nodes) {
         int[] pods = new int[numbered.atOnce.length];
         for (int node : nodes) {

@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What rounds of a drain are planned from: nodes, the pods that must move, and how many of them may go at once.
+ * The input for planning a drain: the nodes, the pods that must move, and their eviction limits.
  *
- * @param nodes those to be drained and all others that may take pods
- * @param tenants the pods that move when their node is drained; pods of DaemonSets are none
- * @param allowances what the pods' budgets allow; every budget that a tenant names
- * @param maxParallel how many nodes one round may have, from 1
+ * @param nodes the nodes to drain, and all others that may receive pods
+ * @param tenants the pods that move when their node is drained; excludes DaemonSet pods
+ * @param allowances the limit of every budget that a pod refers to
+ * @param maxParallel the maximum number of nodes in a round, at least 1
  */
 public record RoundTask(List<Node> nodes, List<Tenant> tenants, List<Allowance> allowances, int maxParallel) {
     public RoundTask {
@@ -22,24 +22,24 @@ public record RoundTask(List<Node> nodes, List<Tenant> tenants, List<Allowance> 
     /**
      * A node.
      *
-     * @param name unique
-     * @param rack where it stands: nodes of one rack fail together; the same text, such as none, for all without
-     * @param capacity room for tenants: what can be given out without what its DaemonSets' pods take
-     * @param drained whether it is one of those to be drained
-     * @param open whether it takes pods
+     * @param name must be unique
+     * @param rack the failure domain; all nodes without a rack share one value, such as an empty string
+     * @param capacity the allocatable resources minus the requests of DaemonSet pods
+     * @param drained whether the node is to be drained
+     * @param open whether the node is schedulable
      */
     public record Node(String name, String rack, ResourceAmount capacity, boolean drained, boolean open) {}
 
     /**
      * A pod that moves when its node is drained.
      *
-     * @param name with its namespace, unique
-     * @param node where it is
-     * @param wants what it asks for; counts as one pod
-     * @param budgets ids of the budgets that count it, those that hold for its app among them
-     * @param nodes names of the nodes that its selector, affinity and tolerations allow; empty: all
-     * @param inRack whether it must stay in its rack, as a hard topology spread over racks demands
-     * @param apart pods of the same word never share a node; empty: it shares with all
+     * @param name unique, including the namespace
+     * @param node the current node
+     * @param wants the pod's requests, including one pod slot
+     * @param budgets the ids of the budgets that cover the pod, including those of its app
+     * @param nodes the nodes that its selector, affinity and tolerations allow; empty if all
+     * @param inRack whether a hard topology spread constraint keeps it in its rack
+     * @param apart an anti-affinity key; pods with the same non-empty key never share a node
      */
     public record Tenant(
             String name,
@@ -55,10 +55,10 @@ public record RoundTask(List<Node> nodes, List<Tenant> tenants, List<Allowance> 
     }
 
     /**
-     * A budget.
+     * The limit of a budget.
      *
-     * @param id unique
-     * @param atOnce how many of its pods may be away at once when all are well; 0 counts as one at a time
+     * @param id must be unique
+     * @param atOnce the number of pods that may be evicted at once when all are healthy; 0 is treated as 1
      */
     public record Allowance(String id, int atOnce) {}
 }

@@ -50,7 +50,7 @@ class BudgetReviewTest {
         return review().findings().get(0);
     }
 
-    /** As the cluster counts it when all pods serve, or so many of them. */
+    /** Adds the status that the cluster would compute for this many healthy pods. */
     private static PodDisruptionBudget counted(PodDisruptionBudget budget, int expected, int healthy) {
         int needed = new Budget(budget).terms().needed(expected);
         return new PodDisruptionBudgetBuilder(budget)

@@ -31,14 +31,14 @@ class RoundPlannerPropertiesTest {
                 .containsExactlyInAnyOrderElementsOf(
                         task.nodes().stream().map(RoundTask.Node::name).toList());
         assertThat(plan.rounds()).allMatch(round -> !round.isEmpty() && round.size() <= maxParallel);
-        // a pod without room is counted no more, so more nodes fit than the bound knows
+        // A pod that fits nowhere is dropped from the simulation, so the plan may then beat the bound.
         assertThat(plan.bound() <= plan.rounds().size() || !plan.crowded().isEmpty())
                 .isTrue();
         assertThat(RoundPlanner.plan(task)).isEqualTo(plan);
         firstRoundHolds(task, plan);
     }
 
-    /** Only of the first round is it known where pods are: later ones begin where the planner seated them. */
+    /** Pod locations are known only for the first round. Later rounds depend on the planner's own placement. */
     private static void firstRoundHolds(RoundTask task, RoundPlan plan) {
         Set<String> round = new HashSet<>(plan.rounds().get(0));
         Map<String, Map<String, Integer>> perBudget = new HashMap<>();
