@@ -24,9 +24,9 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 
-/** Holds the code against the drawing {@code design.puml} and keeps time and chance in one place. */
+/** Checks the code against the diagram {@code design.puml}, and confines access to time and randomness. */
 class ArchitectureTest {
-    /** But for the clients that are generated. */
+    /** Excludes the generated clients. */
     private static final JavaClasses CODE = MainClasses.of("io.jenkins.plugins.greyrelease")
             .that(resideOutsideOfPackages("..harbor.api..", "..jira.api.."));
 
@@ -153,7 +153,7 @@ class ArchitectureTest {
                 call -> call instanceof JavaConstructorCall
                         && call.getTargetOwner().isAssignableTo(Throwable.class)
                         && call.getTarget().getRawParameterTypes().isEmpty()
-                        // the compiler puts it into a switch that has a branch for everything
+                        // The compiler generates this call for an exhaustive switch.
                         && !call.getTargetOwner().isEquivalentTo(IncompatibleClassChangeError.class));
         noClasses().should().callConstructorWhere(saysNothing).check(CODE);
     }

@@ -8,14 +8,14 @@ import io.jenkins.plugins.greyrelease.cli.Grey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What was compiled from the sources, for all tests that look at classes: to read it takes seconds. */
+/** The compiled product classes, shared by all tests that inspect classes because importing them takes seconds. */
 public final class MainClasses {
     private static final JavaClasses ALL = new ClassFileImporter()
             .importUrl(Grey.class.getProtectionDomain().getCodeSource().getLocation());
 
     private MainClasses() {}
 
-    /** Those of a package and of all packages in it; what they use of Jenkins is known too. */
+    /** Returns the classes of a package and its subpackages. The Jenkins types that they use are resolved too. */
     public static JavaClasses of(String name) {
         return ALL.that(resideInAPackage(name + ".."));
     }

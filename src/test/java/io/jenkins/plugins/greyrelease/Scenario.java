@@ -5,10 +5,9 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The lines of {@code docs/scenarios.md} that a test shows, word for word. */
+/** The lines of {@code docs/scenarios.md} that a test covers, quoted exactly. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Scenario {
-    /** One or more lines. */
     String[] value();
 }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Keeps the list of scenarios and the tests that show them together. */
+/** Keeps the list of scenarios in sync with the tests that cover them. */
 class ScenariosTest {
 
     private static final Path PAGE = Path.of("docs/scenarios.md");

@@ -12,18 +12,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Style as a test: the size of methods, and words. Each complaint names file and line. */
+/** Enforces style rules, such as method size and banned words. Each violation names its file and line. */
 class TidyTest {
 
     private static final int METHOD = 60;
     private static final int PARAMETERS = 6;
 
-    /** A declaration of a method or constructor as the formatter writes it, up to its parameter list. */
+    /** Matches a formatted method or constructor declaration up to its parameter list. */
     private static final Pattern METHOD_START = Pattern.compile(
             "^( {4,12})(?:@\\w+ )?(?:(?:public|protected|private|static|final|abstract|synchronized|default) )*"
                     + "(?:<[^(]+> )?(?:[\\w.<>\\[\\], ?]+ )?\\w+\\((.*)$");
 
-    /** A comment that runs beyond column 120: the formatter breaks code there, and leaves comments as they are. */
+    /** Matches a comment that exceeds column 120. The formatter wraps code at that column, but not comments. */
     private static final Pattern WIDE = Pattern.compile("\\A(?=.{121})\\s*(//|\\*|/\\*\\*)");
 
     private static final Pattern BANNED = Pattern.compile("Thread\\.sleep|TODO|FIXME|XXX|printStackTrace\\(\\)");
@@ -41,7 +41,7 @@ class TidyTest {
         assertThat(complaints).isEmpty();
     }
 
-    /** A test that gives up after some seconds fails on a busy machine: LastResort.MINUTES is for that. */
+    /** A timeout of a few seconds fails on a busy machine. Use LastResort.MINUTES instead. */
     @Test
     void testsWaitForWhatHappensAndNotForSeconds() throws IOException {
         assertThat(linesWith(SHORT_WAIT, "src/test")).isEmpty();

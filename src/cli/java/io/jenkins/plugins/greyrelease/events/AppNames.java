@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which app a pod belongs to. Those of a release's second Deployment belong to the app that is released, so each
- * Deployment is read once. Thread-safe.
+ * Resolves the app of a pod. Pods of a canary Deployment belong to the app being released, so each Deployment is read
+ * once and cached. Thread-safe.
  */
 final class AppNames {
     private final Cluster cluster;
@@ -25,7 +25,7 @@ final class AppNames {
         this.cluster = cluster;
     }
 
-    /** Fails with a {@link KubeException} if the cluster does not answer. */
+    /** Fails with a {@link KubeException} if the cluster is unreachable. */
     CompletableFuture<String> of(Pod pod) {
         Optional<OwnerReference> owner = Workloads.controller(pod.getMetadata());
         if (owner.isEmpty()) {
@@ -61,7 +61,9 @@ final class AppNames {
                 });
     }
 
-    /** A release that ends hands its pods over to the app's own Deployment, and deletes the second one. */
+    /**
+     * Rereads the pod, because a finishing release hands its pods over to the stable Deployment and deletes the canary.
+     */
     private CompletableFuture<String> handedOver(Pod before, String name) {
         return cluster.get(
                         Kind.POD,

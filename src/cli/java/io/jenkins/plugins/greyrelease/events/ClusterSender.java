@@ -10,12 +10,15 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Sends the events of one cluster while this process holds the destination's Lease in that cluster. An outage of
- * another cluster therefore does not stop them.
+ * another cluster therefore does not affect these events.
  *
- * <p>Threads: everything on the service's executor.
+ * <p>Runs on the service's executor.
  */
 final class ClusterSender {
-    /** An old process saves its position 10 seconds after a bookmark, and a watch gets a bookmark every minute. */
+    /**
+     * A process of an earlier version saves its position 10 seconds after a bookmark, and a watch receives a bookmark
+     * every minute.
+     */
     static final Duration OLD_PROCESS_SILENCE = Duration.ofSeconds(90);
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
@@ -30,13 +33,19 @@ final class ClusterSender {
     private boolean failing;
     private boolean stopped;
     private String otherHolder = "";
-    /** Completes when this cluster shows that no old process sends its events; null while that is not needed. */
+    /**
+     * Completes when this cluster shows that no process of an earlier version is sending its events. Null while that
+     * check is not needed.
+     */
     private CompletableFuture<Void> noOldProcess;
 
     private Optional<SendGate> gate = Optional.empty();
     private Optional<PodFeed> feed = Optional.empty();
 
-    /** @param sharesNetwork whether its addresses must be known even while another process sends its events */
+    /**
+     * @param sharesNetwork whether the cluster's pod addresses must be tracked even while another process sends its
+     *     events
+     */
     ClusterSender(
             Cluster cluster,
             EventDestination destination,
@@ -62,7 +71,7 @@ final class ClusterSender {
         lease.acquire(this::leaseChanged, this::leaseFailed).thenRun(() -> acquired = true);
     }
 
-    /** Present while this process sends the events of the cluster. */
+    /** Returns the gate while this process sends the cluster's events, and otherwise empty. */
     Optional<SendGate> gate() {
         return gate;
     }
@@ -125,9 +134,10 @@ final class ClusterSender {
     }
 
     /**
-     * An old process continues while the first cluster is down. It is then only visible by the position that it saves.
+     * A process of an earlier version keeps running while the first cluster is down, and can then be detected only by
+     * the position that it saves.
      *
-     * @param previous the version of that position one {@link #OLD_PROCESS_SILENCE} ago
+     * @param previous the resourceVersion of that position one {@link #OLD_PROCESS_SILENCE} ago
      */
     private void awaitOldProcess(CompletableFuture<Void> silent, Optional<String> previous) {
         if (stopped || silent != noOldProcess) {

@@ -15,7 +15,10 @@ public record EventDestination(String name) {
 
     private static final int HASH_DIGITS = 12;
 
-    /** Ignores what does not change the receiver: credentials, fragment, default port and the case of the host. */
+    /**
+     * Derives the name from a URL. Ignores the parts that do not change the receiver: credentials, fragment, default
+     * port and the case of the host.
+     */
     public static EventDestination of(URI url) {
         int usualPort = "https".equals(url.getScheme()) ? 443 : 80;
         String normalized = url.getScheme() + "://" + url.getHost().toLowerCase(Locale.ROOT) + ":"
@@ -25,7 +28,7 @@ public record EventDestination(String name) {
         return new EventDestination(Hashes.sha256(normalized).substring(0, HASH_DIGITS));
     }
 
-    /** The name of its Leases and ConfigMaps. */
+    /** Returns the name of the destination's Leases and ConfigMaps. */
     public String objectName() {
         return UpgradeGuard.SHARED_NAME + "-" + name;
     }

@@ -10,7 +10,8 @@ interface EventReceiver {
      * Delivers an event.
      *
      * @param gate must run each attempt. It delays or drops the attempt while this process may not send
-     * @return completes when the event is delivered, however long that takes; fails if no event can be delivered again
+     * @return a future that completes when the event is delivered, however long that takes, and fails if delivery has
+     *     become permanently impossible
      */
     CompletableFuture<Void> take(PodEvent event, Executor gate);
 }

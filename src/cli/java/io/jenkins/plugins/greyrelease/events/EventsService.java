@@ -23,13 +23,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Sends the pod events of all clusters to one destination. Several processes may run: in each cluster, the one that
- * holds the destination's Lease sends.
+ * Sends the pod events of all clusters to one destination. Several processes may run; in each cluster, only the holder
+ * of the destination's Lease sends events.
  *
- * <p>Threads: thread-safe; the log and lines are written on the scheduler's threads.
+ * <p>Thread-safe. The log and the event lines are written on the scheduler's threads.
  */
 public final class EventsService {
-    /** The label of clusters that have one network. */
+    /** Clusters with the same value of this label share a pod network. */
     private static final String NETWORK = "network";
 
     private final Fleet fleet;
@@ -41,11 +41,11 @@ public final class EventsService {
     private Optional<UpgradeGuard> guard = Optional.empty();
 
     /**
-     * Where and as whom the service runs.
+     * The configuration and identity of the service.
      *
-     * @param namespace of the Leases and saved positions
-     * @param destination empty for a preview, which shows the events from now on and writes nothing to the clusters
-     * @param holder names this process in Leases; different for each process
+     * @param namespace the namespace of the Leases and saved positions
+     * @param destination empty for a preview, which shows new events and writes nothing to the clusters
+     * @param holder the Lease holder identity, unique for each process
      */
     public record Place(
             String namespace,
@@ -113,7 +113,7 @@ public final class EventsService {
         previews.forEach(PodFeed::start);
     }
 
-    /** Each process that sends the events of one of the pods raises the alarm, with the same id. */
+    /** Every process that sends events for one of the pods raises this alarm, with the same event id. */
     private void alarm(PodEvent event) {
         Optional<? extends Executor> gate = senders.isEmpty()
                 ? Optional.of(context.serial())

@@ -6,10 +6,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Dependencies that all clusters of one process share.
+ * The dependencies shared by all clusters in one process.
  *
  * @param serial the service's executor
- * @param broken is called with a failure that ends the process
+ * @param broken receives a failure that ends the process
  */
 record FeedContext(
         EventsService.Place place,

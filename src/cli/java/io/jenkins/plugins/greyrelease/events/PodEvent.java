@@ -10,28 +10,28 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Something that happened to pods of a cluster.
+ * An event about a cluster's pods.
  *
- * @param id the same whenever the same thing is told again, by whatever process
- * @param at wall clock
- * @param pods which; none: those that nobody knows of
- * @see <a href="https://github.com/cloudevents/spec/blob/v1.0.2/cloudevents/formats/json-format.md">its JSON form</a>
+ * @param id stable across repeated deliveries by any process
+ * @param at the wall-clock time
+ * @param pods the affected pods; empty if unknown
+ * @see <a href="https://github.com/cloudevents/spec/blob/v1.0.2/cloudevents/formats/json-format.md">JSON format</a>
  */
 record PodEvent(String id, String cluster, Kind kind, Instant at, List<Pod> pods) {
     private static final String TYPE = "io.jenkins.plugins.greyrelease.pod.";
 
-    /** A pod with its cluster: an address may be shared by pods of two. */
+    /** A pod and its cluster. Pods in different clusters may have the same address. */
     record Pod(String cluster, RunningPod what) {}
 
-    /** The sorts of what happens. */
+    /** The event types. */
     enum Kind {
-        /** It runs and has an address. */
+        /** The pod is running and has an address. */
         STARTED,
-        /** It runs no more. */
+        /** The pod has ended. */
         ENDED,
-        /** Two running pods of one network have one address. */
+        /** Two running pods in one network have the same address. */
         ADDRESS_SHARED,
-        /** What happened for a while is not known: pods may have come and gone. */
+        /** Events were missed, so pods may have started and ended unreported. */
         MISSED
     }
 
@@ -48,7 +48,7 @@ record PodEvent(String id, String cluster, Kind kind, Instant at, List<Pod> pods
         return new PodEvent(pod.uid() + "/ended", cluster, Kind.ENDED, at, List.of(new Pod(cluster, pod)));
     }
 
-    /** One line, in CloudEvents' structured mode. */
+    /** Returns one line of JSON in the CloudEvents structured mode. */
     String json() {
         ObjectNode event = Json.createObjectNode()
                 .put("specversion", "1.0")

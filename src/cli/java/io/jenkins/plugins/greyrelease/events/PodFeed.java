@@ -27,11 +27,11 @@ import java.util.function.Supplier;
  * Sends the events of one cluster's pods in order. It saves its position every ten seconds and the next process resumes
  * from there, so an event may be sent twice, but none is lost.
  *
- * <p>Threads: everything on the service's executor.
+ * <p>Runs on the service's executor.
  */
 final class PodFeed implements AutoCloseable {
     private static final Duration SAVE_INTERVAL = Duration.ofSeconds(10);
-    /** The watch is closed while more events wait; the API server keeps the rest. */
+    /** With this many queued events, the watch is closed and later resumed from the API server's history. */
     private static final int MAX_WAITING = 10_000;
 
     private static final EventReceiver DISCARD = (event, gate) -> CompletableFuture.completedFuture(null);
@@ -43,14 +43,14 @@ final class PodFeed implements AutoCloseable {
     private final Optional<PositionStore> store;
     private final AppNames apps;
     private final Backoff backoff;
-    /** The pods that the receiver knows as running, by UID. */
+    /** The pods that have been reported to the receiver as running, by UID. */
     private final Map<String, RunningPod> running = new LinkedHashMap<>();
 
     private final Deque<Step> waiting = new ArrayDeque<>();
     private String receivedVersion = "";
     private String deliveredVersion = "";
     private String savedVersion = "";
-    /** {@link #running} may lack pods until this version is delivered; empty if it lacks none. */
+    /** {@link #running} may be incomplete until this version is delivered. Empty if it is complete. */
     private String incompleteUntil = "";
 
     private boolean sending;
@@ -60,7 +60,7 @@ final class PodFeed implements AutoCloseable {
     private int connection;
     private Watch watch = () -> {};
 
-    /** @param version is delivered once the work is done; empty if the position does not advance */
+    /** @param version the position after the work is done; empty if the position does not advance */
     private record Step(String version, Supplier<CompletableFuture<Void>> work) {}
 
     private PodFeed(
@@ -83,7 +83,7 @@ final class PodFeed implements AutoCloseable {
         return new PodFeed(cluster, context, context.receiver(), gate, Optional.of(store));
     }
 
-    /** Creates a feed that starts with the pods that run now, and saves nothing. */
+    /** Creates a feed that starts with the currently running pods and saves nothing. */
     static PodFeed previewing(Cluster cluster, FeedContext context) {
         return new PodFeed(
                 cluster, context, context.receiver(), new SendGate(context.serial(), () -> true), Optional.empty());
@@ -122,7 +122,7 @@ final class PodFeed implements AutoCloseable {
             running.put(pod.uid(), pod);
             context.addresses().taken(cluster.name(), pod);
         }
-        // A position from the future was restored from a backup; a watch from there would skip events silently.
+        // A position newer than the cluster's was restored from a backup. A watch from it would silently skip events.
         boolean foreign = ResourceVersions.isNewer(point.version(), now.resourceVersion());
         EventReceiver baseline = point.announced() ? DISCARD : receiver;
         for (Pod pod : now.items()) {
@@ -132,7 +132,7 @@ final class PodFeed implements AutoCloseable {
             } else if (point.pods().isEmpty()
                     && !foreign
                     && !ResourceVersions.isNewer(pod.getMetadata().getResourceVersion(), point.version())) {
-                // The pod has not changed since the position, so the watch will not mention it.
+                // The pod has not changed since the position, so the watch will not report it.
                 queue("", () -> changed(pod, false, baseline));
             }
         }
@@ -165,7 +165,8 @@ final class PodFeed implements AutoCloseable {
         now.items().stream()
                 .filter(pod -> !RunningPod.hasEnded(pod))
                 .forEach(pod -> alive.add(pod.getMetadata().getUid()));
-        // Ends come first, because a new pod may have reused the address. Earlier steps may still change what runs.
+        // Report ended pods first, because a new pod may have reused an address. This is queued because earlier steps
+        // may still change the running pods.
         queue("", () -> {
             running.values().stream()
                     .filter(pod -> !alive.contains(pod.uid()))
@@ -282,8 +283,8 @@ final class PodFeed implements AutoCloseable {
     }
 
     /**
-     * Only a final state ends a pod. A pod that is pending again after a reboot of its node would repeat the ids of its
-     * events, and the receiver would discard them as duplicates.
+     * Only a final state ends a pod. Otherwise, a pod that is Pending again after a node reboot would repeat its event
+     * ids, and the receiver would discard them as duplicates.
      */
     private CompletableFuture<Void> changed(Pod pod, boolean deleted, EventReceiver target) {
         RunningPod before = running.get(pod.getMetadata().getUid());
@@ -340,7 +341,7 @@ final class PodFeed implements AutoCloseable {
         });
     }
 
-    /** Never fails: the next save makes up for a failed one. */
+    /** Never fails, because the next save replaces a failed save. */
     private CompletableFuture<Void> save() {
         String version = deliveredVersion;
         if (store.isEmpty() || !gate.isOpen() || version.isEmpty() || version.equals(savedVersion)) {
@@ -353,7 +354,7 @@ final class PodFeed implements AutoCloseable {
                 .thenAcceptAsync(saved -> savedVersion = saved ? version : savedVersion, context.serial());
     }
 
-    /** Repeats a call until it succeeds or the feed is closed. */
+    /** Retries a call until it succeeds or the feed is closed. */
     private <T> void retrying(Supplier<CompletableFuture<T>> call, Consumer<T> then) {
         call.get().whenComplete((result, failure) -> context.serial().execute(() -> {
             if (closed) {

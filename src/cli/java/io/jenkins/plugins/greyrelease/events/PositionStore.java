@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Loads and saves the position of one destination in one cluster.
  *
- * <p>Threads: everything on the service's executor.
+ * <p>Runs on the service's executor.
  */
 final class PositionStore {
     private final Cluster cluster;
@@ -28,8 +28,8 @@ final class PositionStore {
     }
 
     /**
-     * Falls back to the position that earlier versions shared among all destinations. That position may or may not be
-     * ours, so the events after it are sent, and its running pods are announced again.
+     * Falls back to the position that earlier versions shared among all destinations. That position may belong to
+     * another destination, so the events after it are sent and its running pods are announced again.
      */
     CompletableFuture<Optional<ResumePoint>> load() {
         return reload().thenCompose(own -> own.isPresent()
@@ -38,7 +38,10 @@ final class PositionStore {
                         .thenApply(shared -> shared.flatMap(ResumePoint::read).map(ResumePoint::unannounced)));
     }
 
-    /** The resourceVersion of the position of earlier versions; empty if there is none, or if ours is newer. */
+    /**
+     * Returns the resourceVersion of the shared position of earlier versions, or empty if there is none or this
+     * destination's position is newer.
+     */
     CompletableFuture<Optional<String>> newerSharedVersion() {
         return find(UpgradeGuard.SHARED_NAME)
                 .thenCombine(find(name), (shared, own) -> shared.map(PositionStore::version)

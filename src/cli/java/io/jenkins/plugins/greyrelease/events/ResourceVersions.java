@@ -9,7 +9,7 @@ final class ResourceVersions {
 
     private ResourceVersions() {}
 
-    /** Whether the first version is known to be newer; false if one of them is not a number. */
+    /** Whether the first version is known to be newer. False if either is not a number. */
     static boolean isNewer(String version, String than) {
         return NUMBER.matcher(version).matches()
                 && NUMBER.matcher(than).matches()

@@ -18,20 +18,20 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The position up to which the events of a cluster were delivered, as a ConfigMap in that cluster stores it.
+ * The position up to which a cluster's events have been delivered, as stored in a ConfigMap in that cluster.
  *
  * @param version the resourceVersion from which a watch resumes
- * @param pods that ran at that version; empty if they are unknown, as when there are too many for a ConfigMap
- * @param announced whether the receiver got {@code started} for all pods that ran at that version
+ * @param pods the pods running at that version; empty if unknown, for example if there are too many for a ConfigMap
+ * @param announced whether the receiver got {@code started} for all pods running at that version
  */
 record ResumePoint(String version, Optional<List<RunningPod>> pods, boolean announced) {
     private static final String ANNOUNCED = "announced";
     private static final String VERSION = "resourceVersion";
     private static final String PODS = "pods.json.gz";
-    /** Kubernetes takes a MiB. */
+    /** A ConfigMap is limited to 1 MiB. */
     private static final int LONGEST = 1_000_000;
 
-    /** The same position, for a receiver that may not know its pods. */
+    /** Returns the same position for a receiver that may not have been sent its pods. */
     ResumePoint unannounced() {
         return new ResumePoint(version, pods, false);
     }

@@ -3,16 +3,16 @@ package io.jenkins.plugins.greyrelease.events;
 import io.fabric8.kubernetes.api.model.Pod;
 
 /**
- * A pod that runs, as others are told of it.
+ * A running pod, as reported in events.
  *
- * @param app the Deployment that it belongs to, or whatever else its controller is; its own name if it has none
- * @param image of its first container
- * @param own whether the address is its own, and not that of its node
+ * @param app the name of its Deployment or other controller, or the pod's own name if it has no controller
+ * @param image the image of its first container
+ * @param own whether the pod has its own address rather than using the host network
  */
 record RunningPod(
         String uid, String namespace, String name, String app, String image, String ip, String node, boolean own) {
 
-    /** @param pod has an address */
+    /** @param pod must have an address */
     static RunningPod of(Pod pod, String app) {
         return new RunningPod(
                 pod.getMetadata().getUid(),
@@ -33,13 +33,13 @@ record RunningPod(
         return pod.getStatus() != null && pod.getStatus().getPodIP() != null;
     }
 
-    /** Whether the pod is in a phase that it never leaves. */
+    /** Whether the pod is in a terminal phase. */
     static boolean hasEnded(Pod pod) {
         String phase = pod.getStatus() == null ? "" : pod.getStatus().getPhase();
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
 
-    /** For messages: {@code shop/cart-5d8f-x2k4v}. */
+    /** Returns the qualified name, such as {@code shop/cart-5d8f-x2k4v}. */
     String key() {
         return namespace + "/" + name;
     }

@@ -6,10 +6,10 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs attempts to send only while a Lease is valid. A process that has lost its Lease would otherwise deliver an old
- * event after newer ones of the next holder.
+ * Runs send attempts only while a Lease is valid. Otherwise, a process that has lost its Lease could deliver an old
+ * event after the next holder's newer events.
  *
- * <p>Threads: {@link #execute} on any thread, everything else on the service's executor.
+ * <p>{@link #execute} may be called from any thread. The other methods run on the service's executor.
  */
 final class SendGate implements Executor {
     private final Executor serial;

@@ -12,8 +12,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Finds running pods of one network that have one address. Clusters tell at different speeds that a pod has ended and
- * another one has its address, so both must have it for a while. Not thread-safe: belongs to the service's executor.
+ * Detects running pods in one network that have the same address. Clusters report the end of a pod and the reuse of its
+ * address with different delays, so an alarm is raised only if the conflict persists. Not thread-safe; runs on the
+ * service's executor.
  */
 final class SharedAddresses {
     static final Duration LONG_ENOUGH = Duration.ofSeconds(30);
@@ -22,12 +23,12 @@ final class SharedAddresses {
     private final Scheduler scheduler;
     private final Executor serial;
     private final Consumer<PodEvent> alarm;
-    /** Pods by their ids, by network and address. */
+    /** Keyed by network and address, then by pod UID. */
     private final Map<String, Map<String, Pod>> users = new HashMap<>();
 
     /**
-     * @param networks names of networks by cluster; a cluster without one has its own
-     * @param alarm hears of two pods with one address
+     * @param networks the network name of each cluster; a cluster without an entry has its own network
+     * @param alarm receives an event for pods with the same address
      */
     SharedAddresses(Map<String, String> networks, Scheduler scheduler, Executor serial, Consumer<PodEvent> alarm) {
         this.networks = Map.copyOf(networks);
@@ -36,7 +37,7 @@ final class SharedAddresses {
         this.alarm = alarm;
     }
 
-    /** A pod has an address from now on. */
+    /** Records that a pod has acquired an address. */
     void taken(String cluster, RunningPod pod) {
         if (!pod.own()) {
             return;
@@ -48,7 +49,7 @@ final class SharedAddresses {
         }
     }
 
-    /** A pod has ended, or is about to: its address may be given to another one. */
+    /** Releases the address of a pod that has ended or is terminating. */
     void left(String cluster, RunningPod pod) {
         users.computeIfPresent(place(cluster, pod), (place, here) -> {
             here.remove(pod.uid());
@@ -79,7 +80,7 @@ final class SharedAddresses {
     }
 
     private String place(String cluster, RunningPod pod) {
-        // a blank is in no name of a cluster or network
+        // Cluster and network names cannot contain a space.
         return networks.getOrDefault(cluster, "cluster " + cluster) + " " + pod.ip();
     }
 }

@@ -7,19 +7,20 @@ import io.jenkins.plugins.greyrelease.release.cluster.LeaseKeeper;
 import io.jenkins.plugins.greyrelease.runtime.ProcessProof;
 
 /**
- * Excludes processes of earlier versions. They share one Lease in the first cluster, which does not name their
- * destination, so any of them may serve ours. All current processes hold that Lease together, under one identity, and
- * none deletes it: an old process on standby would take over while another current process still sends.
+ * Keeps out processes of earlier versions. They share one Lease in the first cluster that does not name a destination,
+ * so any of them may be serving the same destination as this process. All current processes hold that Lease together
+ * under one identity. None of them deletes it, because an old process on standby would then take over while another
+ * current process is still sending.
  *
- * <p>Threads: everything on the service's executor.
+ * <p>Runs on the service's executor.
  */
 final class UpgradeGuard {
-    /** The name of the Lease and of the ConfigMaps of earlier versions. */
+    /** The name of the Lease and ConfigMaps that earlier versions use. */
     static final String SHARED_NAME = "grey-events";
 
     private static final String HOLDER = "a newer version of grey events";
 
-    /** What is known about old processes. */
+    /** The known state of old processes. */
     enum State {
         /** The first cluster has not responded yet. */
         PENDING,
@@ -37,7 +38,7 @@ final class UpgradeGuard {
     private LeaseKeeper lease;
     private State state = State.PENDING;
 
-    /** @param listener is called when the state changes */
+    /** @param listener called when the state changes */
     UpgradeGuard(Cluster first, FeedContext context, Runnable listener) {
         this.first = first;
         this.context = context;

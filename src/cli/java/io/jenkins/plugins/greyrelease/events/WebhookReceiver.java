@@ -21,13 +21,16 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Sends events by HTTP, in CloudEvents' structured mode. A receiver that does not answer is waited for; only an event
- * that it refuses is left out, since it would refuse it for ever. Thread-safe.
+ * Sends events over HTTP in the CloudEvents structured mode. Delivery is retried while the receiver is unavailable. An
+ * event is skipped only if the receiver rejects it, because a retry would never succeed. Thread-safe.
  */
 final class WebhookReceiver implements EventReceiver {
     private static final Duration FIRST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofMinutes(1);
-    /** Other statuses, such as 405 and 415, mean a wrong URL or proxy, and would drop every event. */
+    /**
+     * Other statuses, such as 405 and 415, indicate a wrong URL or proxy. Treating them as rejections would drop every
+     * event.
+     */
     private static final Set<Integer> REJECTIONS = Set.of(400, 409, 422);
     /** Shorter parts of a URL, such as {@code pods}, are ordinary words in an error message. */
     private static final int SHORTEST_SECRET = 8;
@@ -40,7 +43,7 @@ final class WebhookReceiver implements EventReceiver {
     private final Ids ids;
     private final Consumer<String> log;
 
-    /** @param log takes a line when it stops taking events, and when it refuses one */
+    /** @param log receives a line when the receiver becomes unavailable or rejects an event */
     WebhookReceiver(URI url, ServiceLogin login, RetryingClient client, Ids ids, Consumer<String> log) {
         this.url = url;
         this.login = login;
@@ -78,7 +81,7 @@ final class WebhookReceiver implements EventReceiver {
         });
     }
 
-    /** Whether the receiver rejects this one event. After other failures, all events wait. */
+    /** Whether the receiver rejected this particular event. Any other failure delays all events. */
     private static boolean refused(Throwable failure) {
         return HttpFailure.in(failure)
                 .filter(why -> REJECTIONS.contains(why.status()))

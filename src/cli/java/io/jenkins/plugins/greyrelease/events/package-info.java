@@ -1,2 +1,2 @@
-/** Tells other systems which pods run where: {@code grey events}. */
+/** {@code grey events}: reports to other systems when pods start and end. */
 package io.jenkins.plugins.greyrelease.events;

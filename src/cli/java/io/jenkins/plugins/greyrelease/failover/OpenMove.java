@@ -16,28 +16,28 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Pods of an app that are away from their home cluster, or on their way, as the labels in the clusters show them.
+ * Pods of an app that have moved, or are moving, away from their home cluster, according to the labels in the clusters.
  *
  * @param home the cluster to which the pods belong
- * @param host the cluster in which they run; empty if only the end of a return is missing
+ * @param host the cluster in which they run; empty if only the last step of a failback remains
  * @param id the id of the move; empty if the host's record was not read
- * @param missing how many replicas the host has fewer than its shares need
+ * @param missing the number of replicas that the host lacks for its shares
  */
 public record OpenMove(AppKey app, String home, String host, String id, int pods, State state, int missing) {
 
-    /** JSON output has these names, in lower case. */
+    /** The JSON output uses these names in lower case. */
     public enum State {
         FAILED_OVER,
         /** A move is in progress, or was interrupted. */
         MOVING,
-        /** A return is in progress, or was interrupted. */
+        /** A failback is in progress, or was interrupted. */
         RETURNING,
-        /** The home was off during the move, or was scaled up again since. */
+        /** The home cluster was down during the move, or has been scaled up again since. */
         SOURCE_RUNNING,
         SOURCE_UNREACHABLE
     }
 
-    /** Whether a failover command has to run, or to finish, before the clusters are as intended. */
+    /** Whether a failover command must run or finish before the clusters reach the intended state. */
     public boolean isUnfinished() {
         return state != State.FAILED_OVER || missing > 0;
     }
@@ -54,9 +54,9 @@ public record OpenMove(AppKey app, String home, String host, String id, int pods
     }
 
     /**
-     * Finds the open moves. Pure.
+     * Finds the open moves. Performs no I/O.
      *
-     * @param deployments by reachable cluster; at least those that failovers have labelled
+     * @param deployments by reachable cluster; must include those that failovers have labelled
      */
     public static List<OpenMove> of(Map<String, List<Deployment>> deployments, Set<String> unreachable) {
         Map<AppKey, Map<String, AppSite>> apps = new TreeMap<>();

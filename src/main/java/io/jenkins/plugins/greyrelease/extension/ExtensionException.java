@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.extension;
 
-/** An extension is missing or broken; the message is for people. */
+/** Thrown if an extension is missing or broken. The message is shown to the user. */
 public final class ExtensionException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 

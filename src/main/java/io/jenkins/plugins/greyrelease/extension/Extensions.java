@@ -3,24 +3,24 @@ package io.jenkins.plugins.greyrelease.extension;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The implementations of extension points that are installed. Thread-safe. */
+/** Provides the installed implementations of extension points. Thread-safe. */
 @FunctionalInterface
 public interface Extensions {
-    /** Those on the class path: the product's own. */
+    /** The built-in extensions on the class path. */
     Extensions INCLUDED = new ServiceFiles(Extensions.class.getClassLoader());
 
     /**
-     * All of them.
+     * Returns all implementations of an extension point.
      *
-     * @param point an interface
-     * @throws ExtensionException if one cannot be loaded
+     * @param point the extension interface
+     * @throws ExtensionException if an implementation cannot be loaded
      */
     <T extends NamedExtension> List<T> all(Class<T> point);
 
     /**
-     * The one that people have chosen.
+     * Returns the implementation with this name.
      *
-     * @throws ExtensionException if there is none of this name or more than one
+     * @throws ExtensionException if there is none, or more than one
      */
     default <T extends NamedExtension> T named(Class<T> point, String name) {
         List<T> all = all(point);

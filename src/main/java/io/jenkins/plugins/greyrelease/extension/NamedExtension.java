@@ -1,15 +1,17 @@
 package io.jenkins.plugins.greyrelease.extension;
 
 /**
- * One of several ways to do something, which people choose by its name. An interface that extends this one is an
- * extension point.
+ * An implementation that users select by name. Any interface that extends this interface is an extension point.
  *
- * <p>An implementation is a public class with a public constructor without parameters. For Jenkins it has the
- * annotation {@code hudson.Extension}; for the command {@code grey} its name is in the file
- * {@code META-INF/services/}<i>name of the interface</i>. The same class can have both: Java ignores annotations that
- * are not there. One instance serves all threads.
+ * <p>An implementation is a public class with a public no-argument constructor. For Jenkins, annotate it with
+ * {@code hudson.Extension}. For the {@code grey} command, list it in {@code META-INF/services/}<i>name of the
+ * interface</i>. A class can do both, because Java ignores annotations that are missing from the class path. One
+ * instance is shared by all threads.
  */
 public interface NamedExtension {
-    /** As people write it in a Jenkinsfile or {@code fleet.yaml}; no other implementation of the interface has it. */
+    /**
+     * The name used in a Jenkinsfile or {@code fleet.yaml}. It must be unique among the implementations of the
+     * interface.
+     */
     String name();
 }

@@ -6,12 +6,12 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Extensions as service files name them, in the way of {@link ServiceLoader}. Each is made once. */
+/** Loads extensions with {@link ServiceLoader}. Each extension is instantiated once. */
 public final class ServiceFiles implements Extensions {
     private final ClassLoader loader;
     private final Map<Class<?>, List<?>> found = new ConcurrentHashMap<>();
 
-    /** @param loader where files and classes are */
+    /** @param loader loads the service files and classes */
     public ServiceFiles(ClassLoader loader) {
         this.loader = loader;
     }

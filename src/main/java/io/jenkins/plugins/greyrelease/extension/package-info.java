@@ -1,5 +1,5 @@
 /**
- * What others can add to this product: classes of their own, found by Jenkins or in service files. The product's own
- * parts of the same kinds are found in the same way.
+ * The extension mechanism. Third-party classes are discovered by Jenkins or through service files, and the built-in
+ * implementations are discovered in the same way.
  */
 package io.jenkins.plugins.greyrelease.extension;

@@ -21,22 +21,22 @@ import java.util.concurrent.CompletableFuture;
  * The Leases of one app in the clusters of its move. Releases take the same Leases, so no release starts while pods
  * move.
  *
- * <p>A release takes its Leases one after the other. To avoid a deadlock with it, or with another failover, Leases are
- * not kept while another process holds one of the others.
+ * <p>A release acquires its Leases one at a time. To avoid a deadlock with a release or another failover, this class
+ * releases its Leases while another process holds any of the others.
  *
- * <p>A release also keeps the Leases of the clusters that it has finished, possibly for hours, while it waits in a
- * cluster that is lost. It does not work in those clusters, so a move does not wait for their Leases.
+ * <p>A release also keeps the Leases of the clusters that it has finished, possibly for hours, while it waits for a
+ * lost cluster. It is not active in the finished clusters, so a move does not wait for their Leases.
  *
- * <p>Threads: everything on the failover's own executor.
+ * <p>Runs on the failover's executor.
  */
 final class AppLocks {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    /** The Leases of a killed run expire at nearly the same time, so the first one is kept for a moment. */
+    /** The Leases of a killed run expire at nearly the same time, so a partial set is kept briefly. */
     private static final Duration PARTIAL_HOLD = Duration.ofSeconds(4);
 
-    /** A release that works in a cluster labels the Deployment within this time after it has taken the Lease. */
+    /** A release that is active in a cluster labels the Deployment within this time after acquiring the Lease. */
     private static final Duration IDLE_RELEASE = Duration.ofSeconds(8);
 
     private final AppKey app;
@@ -50,7 +50,7 @@ final class AppLocks {
     private Duration partialSince;
     private String lastFailure = "";
 
-    /** @param onAcquired is called when the last missing Lease was acquired */
+    /** @param onAcquired called when the last missing Lease has been acquired */
     AppLocks(AppKey app, SortedMap<String, Cluster> clusters, MoveContext context, Runnable onAcquired) {
         this.app = app;
         this.clusters = clusters;
@@ -59,8 +59,8 @@ final class AppLocks {
     }
 
     /**
-     * Starts or continues to acquire the Leases, and returns whether all are held. Call it only if no Deployment has
-     * the label of a release.
+     * Starts or continues acquiring the Leases, and returns whether all are held. Call it only if no Deployment has a
+     * release label.
      */
     boolean acquire() {
         keepers.values().removeIf(keeper -> {
@@ -86,7 +86,7 @@ final class AppLocks {
         return keepers.values().stream().anyMatch(LeaseKeeper::isWaiting);
     }
 
-    /** Why the Leases are not held, for the log. */
+    /** Returns the reason why the Leases are not held, for the log. */
     String obstacle() {
         return keepers.entrySet().stream()
                 .filter(keeper -> keeper.getValue().isWaiting())
@@ -150,7 +150,8 @@ final class AppLocks {
     }
 
     private void start(String cluster) {
-        // Each attempt has its own identity, so that the deletion of an earlier Lease cannot remove this one.
+        // Each attempt has its own identity, so that the pending deletion of an earlier Lease cannot remove the new
+        // Lease.
         String holder = LeaseKeeper.FAILOVER_HOLDER + context.turn().id() + "-"
                 + context.ids().next(5);
         LeaseKeeper keeper = new LeaseKeeper(

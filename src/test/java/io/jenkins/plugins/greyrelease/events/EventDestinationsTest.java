@@ -180,7 +180,7 @@ class EventDestinationsTest {
         assertThat(cmdb.believed(true)).isEqualTo(world.running("west"));
     }
 
-    /** Holds the Lease as versions with one Lease for all destinations do. */
+    /** Holds the Lease like the earlier versions that share one Lease among all destinations. */
     private LeaseKeeper oldProcess() {
         Rig rig = world.rig;
         LeaseKeeper lease = new LeaseKeeper(
@@ -192,7 +192,7 @@ class EventDestinationsTest {
         return lease;
     }
 
-    /** Spells the format out, so that a change of {@link ResumePoint} cannot change it too. */
+    /** Writes the format by hand, so that a change to {@link ResumePoint} cannot alter it. */
     private void saveInSharedFormat(String cluster) throws IOException {
         String pods = world.pods(cluster).stream()
                 .map(pod -> """

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Checks the guarantees in the manual. More seeds: {@code grey.eventSeeds}, {@code grey.firstEventSeed}. */
+/**
+ * Checks the delivery guarantees in the manual. Set {@code grey.eventSeeds} and {@code grey.firstEventSeed} to run more
+ * seeds.
+ */
 class EventsPropertiesTest {
     @Test
     void eachDestinationGetsEveryEventInOrderFromTheHolderOfItsLease() {

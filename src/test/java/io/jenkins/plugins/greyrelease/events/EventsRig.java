@@ -27,7 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs processes of {@code grey events} on simulated clusters, and checks each delivery and write. */
+/** Runs {@code grey events} processes on simulated clusters, and checks each delivery and write. */
 final class EventsRig {
     static final String NAMESPACE = "default";
 
@@ -53,7 +53,7 @@ final class EventsRig {
     final class Receiver {
         final Optional<EventDestination> destination;
         final List<PodEvent> events = new ArrayList<>();
-        /** While this many events have arrived, each attempt fails. */
+        /** Once this many events have arrived, every further attempt fails. */
         int limit = Integer.MAX_VALUE;
 
         /** @param name empty for a preview */
@@ -61,7 +61,7 @@ final class EventsRig {
             destination = Optional.of(name).filter(each -> !each.isEmpty()).map(EventDestination::new);
         }
 
-        /** The running pods according to the events, after discarding repeated ids or not. */
+        /** Returns the running pods according to the received events, optionally discarding repeated ids. */
         Set<String> believed(boolean discardsRepeats) {
             Set<String> ids = new HashSet<>();
             Set<String> pods = new TreeSet<>();

@@ -35,11 +35,11 @@ import org.junit.jupiter.api.Test;
 
 class EventsServiceTest {
     private final Rig rig = new Rig(1, "gd9-a", "gd9-b").app("cart", 2);
-    /** Each id once, as a receiver remembers them. */
+    /** The received event ids, which a receiver uses to discard duplicates. */
     private final Set<String> seen = new LinkedHashSet<>();
 
     private final List<PodEvent> told = new ArrayList<>();
-    /** Pods that a receiver believes to run, by id. */
+    /** The pods that are running according to the received events, by UID. */
     private final Map<String, String> believed = new TreeMap<>();
 
     private final List<String> log = new ArrayList<>();
@@ -193,7 +193,7 @@ class EventsServiceTest {
         assertThat(log).anyMatch(line -> line.startsWith("gd9-a has forgotten what happened since the last event"));
     }
 
-    /** Each process dies at a random moment, in the middle of an event too. */
+    /** Each process dies at a random moment, possibly in the middle of a delivery. */
     @Test
     void noProcessThatDiesLeavesAnEventOut() {
         for (long seed = 1; seed <= 30; seed++) {
@@ -245,7 +245,7 @@ class EventsServiceTest {
         return new Fleet(members);
     }
 
-    /** Simulated clusters give the same addresses, as real ones do whose networks are apart. */
+    /** Simulated clusters assign the same addresses, like real clusters with separate networks. */
     @Test
     void twoPodsWithOneAddressAreAnAlarmWhereClustersShareANetwork() {
         ControllerProcess life = new ControllerProcess();
@@ -294,7 +294,7 @@ class EventsServiceTest {
         passes(60);
         first.stop();
         passes(5);
-        // whose pod the next one is, only the pod itself can tell
+        // Orphan the ReplicaSet, so that the service must reread the next pod to find its app.
         rig.servers
                 .get("gd9-a")
                 .delete(
