@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An app in one cluster, as it was read.
+ * A snapshot of an app in one cluster.
  *
  * @param hpa the HorizontalPodAutoscaler that scales the Deployment
  */
@@ -23,7 +23,7 @@ record AppSite(String cluster, Deployment deployment, Optional<HorizontalPodAuto
         return Workloads.replicas(deployment);
     }
 
-    /** The pods that the app has here. During a release, the stable Deployment has only some of them. */
+    /** The app's total replicas in this cluster. During a release, the stable Deployment has only some of them. */
     int desired() {
         return Math.max(replicas(), Workloads.number(deployment, ReleaseLabels.DESIRED, 0));
     }
@@ -36,14 +36,14 @@ record AppSite(String cluster, Deployment deployment, Optional<HorizontalPodAuto
                 : Math.min(replicas(), Objects.requireNonNullElse(status.getAvailableReplicas(), 0));
     }
 
-    /** The state in the labels. */
+    /** The failover state stored in the Deployment's labels. */
     Placement recorded() {
         return MoveLabels.read(cluster, deployment, hpa.isPresent());
     }
 
     /**
-     * The recorded state, with the pods that a user or an autoscaler has added since. Pods that were removed do not
-     * change the state: a GitOps reset removes the guests' pods, and must not cost the cluster its own.
+     * The recorded state, plus the pods that a user or an autoscaler has added since. Removed pods do not change the
+     * state: a GitOps reset removes the guest pods, and that must not reduce the cluster's own baseline.
      */
     Placement observed() {
         Placement state = recorded();
@@ -60,7 +60,7 @@ record AppSite(String cluster, Deployment deployment, Optional<HorizontalPodAuto
         return state.withGuest(home, guest.withPods(guest.pods() + beyondGuests));
     }
 
-    /** The shares that have pods here, with their sizes, by home. */
+    /** The sizes of the shares that have pods in this cluster, by home cluster. */
     SortedMap<String, Integer> runningShares() {
         SortedMap<String, Integer> shares = new TreeMap<>();
         if (desired() == 0) {
@@ -80,7 +80,7 @@ record AppSite(String cluster, Deployment deployment, Optional<HorizontalPodAuto
         return hpa.filter(GuestMinimum::isRaised).isPresent() && recorded().isAtRest();
     }
 
-    /** The most pods that the autoscaler allows. */
+    /** The autoscaler's maxReplicas; unlimited if there is no autoscaler. */
     int maxReplicas() {
         return hpa.map(found -> found.getSpec().getMaxReplicas()).orElse(Integer.MAX_VALUE);
     }

@@ -30,8 +30,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Moves apps from clusters to others, or back. It plans, asks whether unreachable sources are off, and moves all apps
- * at once. All state is in the clusters, so a second run continues the work of the first.
+ * Moves apps from source clusters to target clusters, or back. It makes a plan, asks a user to confirm that unreachable
+ * sources are shut down, and moves all apps concurrently. All state is in the clusters, so a second run resumes the
+ * work of the first.
  *
  * <p>Threads: {@link #start} is called once; the other methods are thread-safe.
  */
@@ -84,7 +85,7 @@ public final class Failover {
         return result;
     }
 
-    /** Ends the failover when the requests in flight have been answered. */
+    /** Stops the failover after the requests in flight have completed. */
     public void stop(String by) {
         serial.execute(() -> {
             stoppedBy = by;
@@ -250,7 +251,8 @@ public final class Failover {
         if (end.ending() == Ending.INCOMPLETE) {
             hooks.log(end.app().words() + " has not moved: " + end.message());
         }
-        // A run that has lost one app stops for all of them: the later run expresses the newer intent.
+        // If a later run has taken over one app, stop moving all apps, because the later run expresses the newer
+        // intent.
         if (end.ending() == Ending.SUPERSEDED) {
             stopMoves();
         }

@@ -3,48 +3,51 @@ package io.jenkins.plugins.greyrelease.failover;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What a failover needs of those who asked for it. Called one at a time. */
+/** Callbacks from a failover to its caller. They are never called concurrently. */
 public interface FailoverHooks {
 
-    /** The plan, line by line, before anything changes. */
+    /** Receives the plan, line by line, before anything changes. */
     default void planned(List<String> lines) {
         lines.forEach(this::log);
     }
 
-    /** Whether somebody sends requests to the new pods, see {@link #switchRequests}. */
+    /** Whether the caller switches traffic to the new pods, see {@link #switchRequests}. */
     default boolean switchesRequests() {
         return false;
     }
 
     /**
-     * Sends the requests of these apps to the clusters where their pods are up now; the old ones still run.
+     * Switches the traffic of these apps to the target clusters. The new pods are available, and the old pods are still
+     * running.
      *
-     * @return empty text: done; else why not, and the old pods stay. Cancelling it ends what is under way
+     * @return an empty string on success; otherwise the reason for the failure, in which case the old pods are kept.
+     *     Cancelling the future stops the switch
      */
     default CompletableFuture<String> switchRequests(List<FailoverPlan.Move> moves) {
         return CompletableFuture.completedFuture("");
     }
 
-    /** Where the starts of holds are stored. */
+    /** The store for the start times of holds. */
     default HoldStarts holdStarts() {
         return HoldStarts.NONE;
     }
 
-    /** The state of all moves, when they start and whenever the move of an app ends. */
+    /** Receives the state of all moves, when they start and whenever the move of an app ends. */
     default void progress(List<MoveProgress> moves) {}
 
-    /** Who asked for it, as the history names them. */
+    /** The user who requested the failover, as shown in the app's history. */
     String by();
 
-    /** A line for people. */
+    /** Logs a human-readable line. */
     void log(String line);
 
     /**
-     * Asks a person whether clusters that do not answer are off.
+     * Asks a user to confirm that unreachable clusters are shut down.
      *
-     * @param silent their names
-     * @param question for people
-     * @return empty: they are; else why nothing may be done. Cancelling it takes the question back
+     * @param silent the names of the unreachable clusters
+     * @param question the text to show to the user
+     * @return an empty string if the user confirms; otherwise the reason why the failover must not proceed. Cancelling
+     *     the future withdraws the question
      */
     CompletableFuture<String> areOff(List<String> silent, String question);
 }

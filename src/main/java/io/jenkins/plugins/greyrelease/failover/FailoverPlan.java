@@ -37,10 +37,10 @@ public record FailoverPlan(
     }
 
     /**
-     * The pods of one app that go from one cluster to another.
+     * The pods of one app that move from one cluster to another.
      *
-     * @param priority the value of its PriorityClass
-     * @param autoscalers the names of its HorizontalPodAutoscalers, by cluster
+     * @param priority the value of the app's PriorityClass
+     * @param autoscalers the names of the app's HorizontalPodAutoscalers, by cluster
      */
     public record Move(AppKey app, Transfer transfer, int pods, int priority, Map<String, String> autoscalers) {
         public Move {
@@ -61,8 +61,8 @@ public record FailoverPlan(
     /**
      * An app that cannot move.
      *
-     * @param from the cluster that it should leave
-     * @param reasons one for each possible destination, or one for all
+     * @param from the source cluster
+     * @param reasons one reason for each possible destination, or a single reason for all of them
      * @param isUnreachable whether the cause is an unreachable cluster
      */
     public record Refusal(AppKey app, String from, List<String> reasons, boolean isUnreachable) {
@@ -70,13 +70,13 @@ public record FailoverPlan(
             reasons = List.copyOf(reasons);
         }
 
-        /** {@code shop/cart from gd9-a: nh-a has room for 3 of 10 pods}. */
+        /** For example {@code shop/cart from gd9-a: nh-a has room for 3 of 10 pods}. */
         public String words() {
             return app.words() + " from " + from + ": " + String.join("; ", reasons);
         }
     }
 
-    /** All pods that move. */
+    /** The total number of pods that move. */
     public int pods() {
         return moves.stream().mapToInt(Move::pods).sum();
     }

@@ -18,8 +18,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Plans a failover. Apps with a higher priority choose first. Each goes to the cluster with the most free CPU among
- * those that have everything it needs. Pure.
+ * Plans a failover. Apps with a higher priority are placed first. Each app goes to the cluster with the most free CPU
+ * among those that meet all its requirements. Pure.
  */
 final class FailoverPlanner {
 
@@ -27,7 +27,7 @@ final class FailoverPlanner {
     private final PlanBuilder plan;
     private final List<Candidate> candidates = new ArrayList<>();
 
-    /** @param options the transfers to choose from, all from the same giver */
+    /** @param options the transfers to choose from, all from the same source cluster */
     private record Candidate(AppKey app, int priority, List<Transfer> options) {
         String giver() {
             return options.get(0).giver();
@@ -39,7 +39,7 @@ final class FailoverPlanner {
         this.plan = new PlanBuilder(survey);
     }
 
-    /** @param survey with at least one reachable target */
+    /** @param survey must have at least one reachable target */
     static FailoverPlan of(SiteSurvey survey) {
         return new FailoverPlanner(survey).plan();
     }
@@ -154,7 +154,7 @@ final class FailoverPlanner {
                 + ". Its other workloads cannot be listed");
     }
 
-    /** The pods of an open move from the source, or else those in its note. */
+    /** The pod count of an open move from the source, or else the count that was noted for the source. */
     private static OptionalInt recordedPods(String source, List<AppSite> targets) {
         OptionalInt moved = targets.stream()
                 .flatMap(target -> Stream.ofNullable(target.recorded().guests().get(source)))
@@ -167,7 +167,7 @@ final class FailoverPlanner {
                         .max();
     }
 
-    /** A target that had moved its own pods to the lost cluster needs no note to start them again. */
+    /** A target that had moved its own pods to the lost cluster can start them again without a noted pod count. */
     private void fromOff(AppKey app, String source, int pods) {
         for (AppSite target : survey.receiving(app)) {
             Placement state = target.recorded();

@@ -3,12 +3,12 @@ package io.jenkins.plugins.greyrelease.failover;
 import java.util.List;
 
 /**
- * How a failover ended.
+ * The result of a failover.
  *
- * @param reason what went wrong, or is to be done yet; empty if nothing
- * @param plan what was planned; empty if nothing could be
- * @param moved apps that are where they should be, each as {@code shop/cart}
- * @param open apps that run where they should, and perhaps also in a cluster that does not answer
+ * @param reason what failed or remains to be done; empty if the failover is complete
+ * @param plan empty if planning was not possible
+ * @param moved the apps that are in their destination, each as {@code shop/cart}
+ * @param open the apps that run in their destination, and possibly also in an unreachable cluster
  */
 public record FailoverResult(Outcome outcome, String reason, FailoverPlan plan, List<String> moved, List<String> open) {
 
@@ -17,17 +17,16 @@ public record FailoverResult(Outcome outcome, String reason, FailoverPlan plan, 
         open = List.copyOf(open);
     }
 
-    /** How it ended. */
     public enum Outcome {
         DONE,
         /** Nothing was changed. */
         REFUSED,
         /** A cluster that is needed is unreachable. Nothing was changed. */
         UNREACHABLE,
-        /** Some apps are still where they were. */
+        /** Some apps have not moved. */
         FAILED,
         ABORTED,
-        /** A cluster has to answer before it is done. */
+        /** The failover cannot complete until an unreachable cluster is reachable again. */
         OPEN
     }
 }

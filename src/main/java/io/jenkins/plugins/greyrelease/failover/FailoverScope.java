@@ -5,11 +5,11 @@ import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import java.util.List;
 
 /**
- * What moves, and where it may go.
+ * The apps to move and the clusters to move them between.
  *
- * @param from clusters that apps leave
- * @param to clusters that they may go to
- * @param apps names, or {@code namespace/name}; empty: all of the namespaces
+ * @param from the source clusters
+ * @param to the possible target clusters
+ * @param apps names, or {@code namespace/name}; if empty, all apps in the namespaces
  */
 public record FailoverScope(List<FleetMember> from, List<FleetMember> to, List<String> namespaces, List<String> apps) {
 
@@ -20,7 +20,7 @@ public record FailoverScope(List<FleetMember> from, List<FleetMember> to, List<S
         apps = List.copyOf(apps);
     }
 
-    /** Whether an app is meant. */
+    /** Whether the app is in scope. */
     public boolean has(AppKey app) {
         return namespaces.contains(app.namespace()) && (apps.isEmpty() || names(app));
     }

@@ -18,7 +18,7 @@ final class FailoverVerdict {
 
     private FailoverVerdict() {}
 
-    /** The result if the clusters or the arguments allow no plan. */
+    /** The result if the state of the clusters or the arguments make planning impossible. */
     static Optional<FailoverResult> beforePlan(SiteSurvey survey, boolean partly) {
         FailoverScope scope = survey.scope();
         if (survey.receivers().isEmpty()) {
@@ -69,7 +69,7 @@ final class FailoverVerdict {
     /**
      * The result after all moves have ended.
      *
-     * @param stoppedBy who has stopped the run; empty if it was not stopped
+     * @param stoppedBy the user who stopped the run; empty if it was not stopped
      * @param requests see {@link RequestSwitch#progress}
      */
     static FailoverResult ofMoves(
@@ -119,7 +119,10 @@ final class FailoverVerdict {
         return isUnverified ? result.apply(Outcome.OPEN, unreachable(survey)) : result.apply(Outcome.DONE, "");
     }
 
-    /** The state in which a stopped run leaves the apps that have not moved, and the ways out of it. */
+    /**
+     * Describes the state in which a stopped run leaves the apps that have not moved, and how to finish or undo the
+     * move.
+     */
     private static String leftBehind(List<Result> ends, Optional<String> requests, boolean isReturn) {
         List<String> apps = ends.stream()
                 .filter(end -> end.ending() == Ending.INCOMPLETE)
@@ -138,7 +141,7 @@ final class FailoverVerdict {
                         .collect(Collectors.joining(", "));
     }
 
-    /** The reason for an open outcome after everything possible was done. */
+    /** The reason for an open outcome when all reachable clusters have been handled. */
     static String unreachable(SiteSurvey survey) {
         return "not all clusters are reachable. Run it again when they are: " + String.join("; ", survey.errors());
     }

@@ -10,16 +10,18 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Derives the minimum of a HorizontalPodAutoscaler from the minimum that its owner set and the app's
- * {@link Placement}. Requests arrive after the pods, so without a higher minimum the autoscaler would remove the new
- * pods first.
+ * Derives the minReplicas of a HorizontalPodAutoscaler from the minimum that its owner set and the app's
+ * {@link Placement}. Traffic arrives only after the pods have started, so without a higher minimum the autoscaler would
+ * remove the new pods first.
  */
 public final class GuestMinimum {
 
     /** Label: the minimum that the owner set. */
     private static final String OWN = "failover.grey-release/min";
 
-    /** Label: the minimum that was written. If the spec differs from it, the owner has set a new minimum since. */
+    /**
+     * Label: the minimum that the failover wrote. If the spec differs from it, the owner has set a new minimum since.
+     */
     private static final String RAISED = "failover.grey-release/raised";
 
     private GuestMinimum() {}
@@ -31,7 +33,10 @@ public final class GuestMinimum {
         return state.claims().isEmpty() ? withGuests : Math.max(withGuests, state.required());
     }
 
-    /** The autoscaler with a new minimum of its owner. If a minimum is recorded, the new one replaces it. */
+    /**
+     * Returns the autoscaler with a new owner's minimum. If a minimum is recorded in the labels, the new value replaces
+     * it.
+     */
     public static HorizontalPodAutoscaler withOwn(HorizontalPodAutoscaler hpa, int own, Placement state) {
         return derived(hpa, own, state, isRaised(hpa));
     }
@@ -56,7 +61,7 @@ public final class GuestMinimum {
                 .build();
     }
 
-    /** The autoscaler as it must be in this state; empty if it needs no write. */
+    /** Returns the autoscaler updated for this state; empty if no update is needed. */
     public static Optional<HorizontalPodAutoscaler> write(HorizontalPodAutoscaler hpa, Placement state) {
         return Optional.of(derived(hpa, own(hpa), state, false))
                 .filter(wanted -> current(wanted) != current(hpa)

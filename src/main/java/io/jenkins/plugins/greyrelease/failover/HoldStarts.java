@@ -4,9 +4,9 @@ import io.jenkins.plugins.greyrelease.release.overview.AppKey;
 import java.time.Instant;
 import java.util.Optional;
 
-/** When the hold of each app started, stored so that a restart of the process does not start it again. */
+/** Stores the start time of each app's hold, so that a restart of the process does not restart the hold. */
 public interface HoldStarts {
-    /** For a failover that ends with its process. */
+    /** Stores nothing. For a failover that does not outlive its process. */
     HoldStarts NONE = new HoldStarts() {
         @Override
         public Optional<Instant> get(AppKey app) {
@@ -15,12 +15,12 @@ public interface HoldStarts {
 
         @Override
         public void set(AppKey app, Optional<Instant> start) {
-            // A new run switches the requests again, so its hold starts again too.
+            // A new run switches the traffic again, so its hold starts again too.
         }
     };
 
     Optional<Instant> get(AppKey app);
 
-    /** @param start empty: the hold was interrupted and has to start again */
+    /** @param start empty if the hold was interrupted and has to start again */
     void set(AppKey app, Optional<Instant> start);
 }

@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 /**
  * The workloads in the namespaces of a failover, in one cluster.
  *
- * @param namespaces those that have any workload
+ * @param namespaces the namespaces that have at least one workload
  * @param staying the workloads that a failover does not move, one line for each
- * @param warnings the kinds that could not be listed
+ * @param warnings messages about kinds that could not be listed
  */
 record Inventory(Set<String> namespaces, List<String> staying, List<String> warnings) {
 
@@ -46,7 +46,7 @@ record Inventory(Set<String> namespaces, List<String> staying, List<String> warn
         }
     }
 
-    /** The inventory of a cluster that no pods leave. */
+    /** The inventory of a cluster that is not a source of the failover. */
     static Inventory of(List<Deployment> deployments) {
         return new Inventory(
                 deployments.stream()
@@ -56,7 +56,7 @@ record Inventory(Set<String> namespaces, List<String> staying, List<String> warn
                 List.of());
     }
 
-    /** Reads the inventory of a cluster that pods leave. */
+    /** Reads the inventory of a source cluster. */
     static CompletableFuture<Inventory> read(NamespaceLists lists, List<Deployment> deployments, FailoverScope scope) {
         var others = Futures.all(OTHER_KINDS.stream()
                 .map(kind -> lists.ifPermitted(workloads(lists, kind)))
@@ -90,7 +90,10 @@ record Inventory(Set<String> namespaces, List<String> staying, List<String> warn
                 .toList());
     }
 
-    /** Pods reveal the workloads of kinds that are not listed. Returns empty for the pod of a Deployment. */
+    /**
+     * Finds a workload through its pod, which also covers kinds that are not listed. Returns empty for the pod of a
+     * Deployment.
+     */
     private static Optional<Workload> owner(Pod pod, List<Deployment> deployments) {
         String namespace = pod.getMetadata().getNamespace();
         Optional<OwnerReference> controller = Workloads.controller(pod.getMetadata());

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 /**
  * The state that the moves of one failover run share.
  *
- * @param serial the executor on which all of it is used
- * @param unlockable the namespaces in which the run may not write Leases; moves add to it
+ * @param serial the executor on which all of this state is accessed
+ * @param unlockable the namespaces in which the run may not write Leases; moves add to this set
  */
 record MoveContext(
         FailoverTerms terms,

@@ -19,18 +19,18 @@ import java.util.function.Function;
 /**
  * Decides the next step for one app from a live read of its clusters. Pure.
  *
- * <p>A share must always run somewhere, although no write changes two clusters, two runs may want the opposite, and the
- * lock may be missing or may expire during a slow write. So a run removes a share from the giver only after one read
- * has shown its own claim in the receiver and no claim in the giver, and it writes with the resourceVersion of that
- * read. A run that relies on the giver must claim the share there first. That claim either makes the write conflict, or
- * follows it and starts the pods again.
+ * <p>A share must always run somewhere, although no write is atomic across two clusters, two runs may have opposite
+ * goals, and the lock may be missing or may expire during a slow write. So a run removes a share from the giver (the
+ * source cluster) only after a single read has shown the run's own claim in the receiver and no claim in the giver. The
+ * write uses the resourceVersion of that read. A run that relies on the giver must first claim the share there. That
+ * claim either makes the write conflict, or follows the write and starts the pods again.
  */
 record MoveDecision(AppKey app, List<Transfer> transfers, Turn turn, MoveView view) {
     /**
      * The next step until the givers are scaled down.
      *
      * @param placed the result of {@link #placed} for earlier reads and writes
-     * @param isHoldOver whether the requests were switched, and the pods have been available for the hold since
+     * @param isHoldOver whether traffic was switched, and the pods have since been available for the hold duration
      * @param isLockedOut whether another process holds one of the app's Leases
      */
     MoveStep next(Set<String> placed, boolean isHoldOver, boolean isLockedOut) {
@@ -52,7 +52,7 @@ record MoveDecision(AppKey app, List<Transfer> transfers, Turn turn, MoveView vi
         for (AppSite site : view.sites().values()) {
             Placement state = site.recorded();
             Placement clean = state.withoutClaims((home, claim) -> !claim.isAfter(turn));
-            // The claim goes last, so that the next run finds the unfinished move if this one is killed.
+            // The claim is removed last, so that the next run finds the unfinished move if this run is killed.
             Optional<MoveStep> step = minimum(Purpose.CLEAN_UP, site, clean);
             if (step.isEmpty() && !clean.equals(state)) {
                 step = Optional.of(write(Purpose.CLEAN_UP, site, clean, site.replicas()));
@@ -65,7 +65,7 @@ record MoveDecision(AppKey app, List<Transfer> transfers, Turn turn, MoveView vi
         return new End(isOpen ? Ending.OPEN : Ending.DONE, "");
     }
 
-    /** The shares that this run has brought into their receivers. */
+    /** The shares that this run has placed in their receivers. */
     Set<String> placed() {
         Set<String> placed = new TreeSet<>();
         for (Transfer transfer : transfers) {
@@ -95,7 +95,7 @@ record MoveDecision(AppKey app, List<Transfer> transfers, Turn turn, MoveView vi
                     || claimInGiver(transfer, home).isAfter(turn)) {
                 return Optional.of(new End(Ending.SUPERSEDED, "a later run has taken over " + app.words()));
             }
-            // To record the move again would count its pods twice if only the labels were removed.
+            // If only the labels were removed, recording the move again would count its pods twice.
             if (!target.holds(home) && placed.contains(key(transfer, home))) {
                 return Optional.of(new End(
                         Ending.INCOMPLETE,
@@ -110,7 +110,7 @@ record MoveDecision(AppKey app, List<Transfer> transfers, Turn turn, MoveView vi
         return Optional.empty();
     }
 
-    /** Removes this run's claims on shares that it has not brought, because no later run may come to remove them. */
+    /** Removes this run's claims on shares that it has not placed, because there may be no later run to remove them. */
     private Optional<MoveStep> withdraw(Transfer transfer) {
         AppSite target = view.receiver(transfer);
         Placement state = target.recorded();
@@ -131,8 +131,8 @@ record MoveDecision(AppKey app, List<Transfer> transfers, Turn turn, MoveView vi
     }
 
     /**
-     * Replaces the claims of earlier runs. The new claim comes first, so that an earlier run cannot claim again. A run
-     * that waits for the lock claims too, so that runs which start meanwhile get a higher turn.
+     * Replaces the claims of earlier runs. The new claim is written first, so that an earlier run cannot claim again. A
+     * run that waits for the lock also writes its claim, so that runs which start meanwhile get a higher turn number.
      */
     private Optional<MoveStep> takeOver(Transfer transfer, boolean isLockedOut) {
         AppSite target = view.receiver(transfer);
@@ -201,7 +201,7 @@ record MoveDecision(AppKey app, List<Transfer> transfers, Turn turn, MoveView vi
                 .filter(source -> !transfer.leaving(Optional.of(source)).isEmpty())
                 .map(source -> {
                     Placement state = transfer.given(source);
-                    // The minimum goes first, or the autoscaler would start the pods again.
+                    // Lower the autoscaler's minimum first, or the autoscaler would start the pods again.
                     return copyBaseline(transfer, source, state)
                             .or(() -> minimum(Purpose.LOWER, source, state))
                             .orElseGet(() ->
@@ -209,7 +209,10 @@ record MoveDecision(AppKey app, List<Transfer> transfers, Turn turn, MoveView vi
                 });
     }
 
-    /** The copy is made last, because until then the giver's replicas are its baseline, and a user may change them. */
+    /**
+     * The baseline is copied last, because until then the giver's replicas are its baseline, and a user may change
+     * them.
+     */
     private Optional<MoveStep> copyBaseline(Transfer transfer, AppSite source, Placement given) {
         AppSite target = view.receiver(transfer);
         Placement state = target.recorded();

@@ -73,7 +73,8 @@ public final class MoveLabels {
         int guests = shares.guestPods();
         int recorded = Workloads.number(app, BASELINE, -1);
         if (recorded >= 0) {
-            // Format 2 left guests recorded in a cluster that it emptied, and counted them in this label.
+            // Format 2 kept the guest labels in a cluster that it scaled to zero, and counted the guest pods in this
+            // label.
             boolean includesGuests = replicas == 0 && homes(app, GUEST_ID).isEmpty();
             return includesGuests ? Math.max(0, recorded - guests) : recorded;
         }
@@ -83,7 +84,10 @@ public final class MoveLabels {
         return autoscaled && replicas > 0 ? Math.max(1, own) : own;
     }
 
-    /** The Deployment with this state and these replicas. A Deployment that is at rest has no labels of the state. */
+    /**
+     * Returns the Deployment with this state and these replicas. A Deployment that no failover affects has no state
+     * labels.
+     */
     static Deployment write(Deployment seen, Placement state, int replicas) {
         Map<String, String> labels = new TreeMap<>(labels(seen));
         labels.keySet().removeIf(MoveLabels::isState);

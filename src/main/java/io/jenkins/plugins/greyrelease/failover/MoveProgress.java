@@ -14,12 +14,12 @@ import io.jenkins.plugins.greyrelease.release.overview.AppKey;
  */
 public record MoveProgress(String app, String from, String to, int pods, State state, String message) {
 
-    /** Runs store these names. */
+    /** Jenkins runs store the names of these constants. */
     public enum State {
         MOVING,
         FAILED_OVER,
         RETURNED,
-        /** The app was in the destination when the run started, or when Jenkins restarted it. */
+        /** The app was already in the destination when the run started, or when Jenkins restarted the run. */
         ARRIVED,
         /** The pods run in the target, and the source could not be scaled down. */
         SOURCE_OFF,

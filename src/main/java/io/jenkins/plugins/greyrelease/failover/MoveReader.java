@@ -47,7 +47,7 @@ record MoveReader(
                                 name, deployment, Obstacles.hpa(found.stream().toList(), List.of(), deployment)));
     }
 
-    /** The status of a Deployment lags behind its pods, so the pods must confirm it before anything relies on it. */
+    /** The status of a Deployment lags behind its pods, so check it against the pods before relying on it. */
     private CompletableFuture<Integer> available(AppSite site, Cluster cluster) {
         if (!receivers.contains(site.cluster())
                 || site.available() < site.recorded().required()) {

@@ -30,15 +30,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Moves one app: reads it in its clusters, carries out the one step that {@link MoveDecision} returns, and reads again.
+ * Moves one app: reads it from its clusters, executes the step that {@link MoveDecision} returns, and reads again.
  *
- * <p>Threads: everything on the failover's own executor.
+ * <p>Threads: all methods run on the failover's serial executor.
  */
 final class MoveRun {
 
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
-    /** After this time the move fails, so that the next run can ask whether the cluster is off. */
+    /** After this time the move fails, so that the next run can ask the user whether the cluster is shut down. */
     private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(3);
 
     /** A write that is needed more often than this is being reverted by another client. */
@@ -67,9 +67,9 @@ final class MoveRun {
     private String waitsFor = "";
 
     /**
-     * How the move of an app ended.
+     * The result of moving an app.
      *
-     * @param message why it is not complete; empty if it is
+     * @param message why the move is incomplete; empty if it is complete
      * @param hasScaled whether this run has changed any replicas
      * @param replicas by cluster, as last read or written; empty if the app was never read
      */
@@ -83,7 +83,7 @@ final class MoveRun {
 
     /**
      * @param moves all planned moves of the app
-     * @param clusters their clusters, without those that are declared off
+     * @param clusters the clusters of these moves, except those that are confirmed to be shut down
      */
     MoveRun(List<Move> moves, SortedMap<String, Cluster> clusters, MoveContext context) {
         this.app = moves.get(0).app();
@@ -108,7 +108,7 @@ final class MoveRun {
         return result;
     }
 
-    /** Starts no further write. */
+    /** Prevents further writes. */
     void stop() {
         isStopping = true;
         readNow();
@@ -194,8 +194,8 @@ final class MoveRun {
         context.requests().available(app, moves);
         Optional<String> failure = context.requests().answer();
         if (failure.isEmpty()) {
-            // The switch waits for other apps, which another run may have locked, or for a person. Neither may block a
-            // release, or count against this app's timeout.
+            // The traffic switch waits for a user, or for other apps, which another run may have locked. Neither wait
+            // may block a release or count against this app's timeout.
             locks.release();
             startedAt = now();
             waitsFor = "its pods are available, and the requests are not switched yet";
@@ -210,7 +210,7 @@ final class MoveRun {
         }
     }
 
-    /** When the hold started, which may have been before a restart of the process. */
+    /** Returns the start time of the hold, which may be before a restart of the process. */
     private Duration startHold() {
         if (context.terms().hold().isZero()) {
             return now();

@@ -15,7 +15,7 @@ sealed interface MoveStep {
     record Write<T extends HasMetadata>(Purpose purpose, String cluster, Kind<T> kind, T seen, T wanted, String message)
             implements MoveStep {
 
-        /** Equal for writes that do the same to the same object. */
+        /** A key that is equal for writes that make the same change to the same object. */
         List<Object> effect() {
             return List.of(cluster, kind, wanted.getMetadata().getLabels(), message);
         }
@@ -29,13 +29,13 @@ sealed interface MoveStep {
 
     /** The purpose of a write. */
     enum Purpose {
-        /** Changes only claims. It needs no lock, because the run that it stops may hold the lock. */
+        /** Changes only claims. The write needs no lock, because the run that it supersedes may hold the lock. */
         CLAIM,
         /** Starts or keeps pods in the receiver. */
         RAISE,
-        /** Removes pods from the giver, or prepares that. */
+        /** Removes pods from the giver, or prepares their removal. */
         LOWER,
-        /** Removes the claims. Only such writes follow. */
+        /** Removes the claims. After the first such write, only clean-up writes follow. */
         CLEAN_UP
     }
 
@@ -44,14 +44,14 @@ sealed interface MoveStep {
         RELEASE,
         /** The receiver does not have the required pods available. */
         PODS,
-        /** The pods are available. The requests have to be switched, and the hold has to end. */
+        /** The pods are available. Traffic has to be switched, and the hold has to end. */
         HOLD
     }
 
-    /** How the move of an app ends. */
+    /** The outcome of moving an app. */
     enum Ending {
         DONE,
-        /** The pods run in the receiver. The giver is off, and must be scaled down when it returns. */
+        /** The pods run in the receiver. The giver is shut down, and must be scaled down when it is reachable again. */
         OPEN,
         /** Another run has taken the app over. */
         SUPERSEDED,

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * A live read of an app in the clusters of its transfers.
  *
- * @param sites by cluster; a cluster that is declared off is missing
+ * @param sites by cluster; omits clusters that are confirmed to be shut down
  * @param available the available pods in each receiver
  */
 record MoveView(SortedMap<String, AppSite> sites, Map<String, Integer> available) {

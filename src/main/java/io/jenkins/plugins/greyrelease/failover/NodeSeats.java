@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The room on a cluster's nodes while apps are seated there one after the other. An estimate of what the scheduler will
- * do: each pod goes to the emptiest node that it may have.
+ * Tracks the free capacity of a cluster's nodes while apps are placed one after the other. It approximates the
+ * scheduler: each pod goes to the emptiest eligible node.
  */
 final class NodeSeats {
     private final List<Node> nodes;
@@ -45,16 +45,16 @@ final class NodeSeats {
         return pod.getSpec().getNodeName() != null && !PodState.ended(pod);
     }
 
-    /** Free CPU of all nodes, to compare clusters by. */
+    /** The free CPU of all nodes, used to compare clusters. */
     long freeCpu() {
         return Arrays.stream(free).mapToLong(ResourceAmount::milliCpu).sum();
     }
 
     /**
-     * Seats pods, all or none.
+     * Places either all pods or none.
      *
-     * @param namespace where they are, to find those of the same app that are here already
-     * @return for how many there is room
+     * @param namespace the pods' namespace, used to find existing pods of the same app
+     * @return the number of pods that fit
      */
     int seat(String namespace, PodTemplateSpec template, int count) {
         PodSpec pod = template.getSpec();
@@ -102,7 +102,7 @@ final class NodeSeats {
         }
     }
 
-    /** -1: none has room. */
+    /** Returns the index of the eligible node with the most free CPU, or -1 if the pod fits on no node. */
     private int emptiest(boolean[] may, ResourceAmount wants) {
         int best = -1;
         for (int node = 0; node < may.length; node++) {

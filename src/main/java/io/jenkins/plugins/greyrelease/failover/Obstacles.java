@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What keeps an app from moving, beside room and missing objects; in words. */
+/** Describes the conditions that prevent an app from moving, other than lack of capacity and missing objects. */
 final class Obstacles {
     private static final String PAUSED = "autoscaling.keda.sh/paused";
 
     private Obstacles() {}
 
-    /** A release counts the app's pods, and would undo a move. */
+    /** A release in progress manages the app's replicas, and would undo a move. */
     static Optional<String> underRelease(AppSite site) {
         String release = Workloads.label(site.deployment(), ReleaseLabels.RELEASE);
         return release.isEmpty()
@@ -29,7 +29,7 @@ final class Obstacles {
                         "release " + release + " is in progress in " + site.cluster() + ". Wait for it, or abort it");
     }
 
-    /** A HorizontalPodAutoscaler that does not allow so many pods. */
+    /** Reports a HorizontalPodAutoscaler whose maxReplicas is below the required number of pods. */
     static Optional<String> aboveMaximum(AppSite site, int pods) {
         return site.hpa()
                 .filter(hpa -> site.maxReplicas() < pods)
@@ -37,7 +37,7 @@ final class Obstacles {
                         + " pods, and it needs " + pods + "; raise its maxReplicas");
     }
 
-    /** An autoscaler whose minimum a failover cannot raise. */
+    /** Reports an autoscaler whose minimum a failover cannot raise. */
     static Optional<String> otherAutoscaler(SiteSnapshot site, Deployment app) {
         Autoscalers found = scalers(site, app);
         return found instanceof Autoscalers.Conflict conflict
@@ -45,7 +45,7 @@ final class Obstacles {
                 : keda(found).map(name -> name + " scales it there and would take the new pods back; pause it");
     }
 
-    /** KEDA brings pods back that were scaled to 0; an HPA does not. */
+    /** KEDA scales a Deployment up again from 0 replicas; an HPA does not. */
     static Optional<String> comesBack(SiteSnapshot site, Deployment app) {
         return keda(scalers(site, app))
                 .map(name -> name + " would bring its pods back in " + site.cluster() + "; pause it");
@@ -70,7 +70,7 @@ final class Obstacles {
                 : Optional.empty();
     }
 
-    /** Services that lead to the app in the one cluster and not in the other. */
+    /** Reports Services that select the app in the source cluster but not in the target cluster. */
     static List<String> services(SiteSnapshot from, Deployment runs, SiteSnapshot to, Deployment here) {
         List<String> lacks = new ArrayList<>();
         for (Service each : from.services()) {

@@ -12,12 +12,12 @@ import java.util.function.BiPredicate;
  *
  * <p>The pods that a cluster runs for itself are its <em>share</em> of the app, and the cluster is the share's
  * <em>home</em>. A failover never adds or subtracts replicas. It moves shares, and {@link #required} derives the
- * replicas from the shares that are here.
+ * replicas from the shares in this cluster.
  *
  * @param baseline the size of this cluster's own share, wherever it runs
- * @param movedTo the cluster to which the own share was moved; empty if the share is here
+ * @param movedTo the cluster to which this cluster's own share was moved; empty if the share has not moved
  * @param guests the open moves into this cluster, by home
- * @param claims the run that is bringing a share here, by home
+ * @param claims the run that is moving a share into this cluster, by home
  */
 public record Placement(
         String cluster,

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Collects a plan. Moves and returns both go through {@link #add}, so both directions have the same checks. */
+/** Builds a plan. Moves and returns both go through {@link #add}, so both directions have the same checks. */
 final class PlanBuilder {
 
     private final SiteSurvey survey;
@@ -36,7 +36,7 @@ final class PlanBuilder {
         return rooms.get(receiver).freeCpu();
     }
 
-    /** Adds a move and reserves its room, or returns the reasons why the receiver cannot take it. */
+    /** Adds a move and reserves capacity for it, or returns the reasons why the receiver cannot accept it. */
     List<String> add(AppKey app, Transfer transfer, int priority) {
         SiteRoom room = rooms.get(transfer.receiver());
         Optional<AppSite> found = room.site().app(app);
@@ -64,7 +64,7 @@ final class PlanBuilder {
         return obstacles;
     }
 
-    /** Shares that were planned separately, and take the same route, are one move. Removes the earlier move. */
+    /** Merges shares that were planned separately, but take the same route, into one move. Removes the earlier move. */
     private Transfer withEarlier(AppKey app, Transfer transfer) {
         Optional<Move> earlier = moves.stream()
                 .filter(move -> move.app().equals(app)
@@ -101,7 +101,9 @@ final class PlanBuilder {
         refused.add(new Refusal(app, giver, List.of(reason), true));
     }
 
-    /** Lists an app that does not end up in the destination. If the user has named the app, that is an error. */
+    /**
+     * Records an app that will not end up in the destination. This is an error if the user selected the app by name.
+     */
     void leave(AppKey app, String giver, String reason) {
         misplaced.add(app);
         if (survey.scope().names(app)) {

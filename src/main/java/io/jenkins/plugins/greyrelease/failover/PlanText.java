@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** A plan as people read it. */
+/** Formats a plan for the log. */
 final class PlanText {
     private PlanText() {}
 
-    /** Every app, and every workload that stays behind, on a line of its own. */
+    /** One line for each app, and for each workload that is not moved. */
     static List<String> table(FailoverPlan plan) {
         List<String> lines = new ArrayList<>(plan.remarks());
         lines.add(summary(plan));
@@ -42,7 +42,7 @@ final class PlanText {
         }
     }
 
-    /** The last line of a run that has done everything in its plan. */
+    /** The last log line of a run that has completed its plan. */
     static String conclusion(FailoverPlan plan, int apps, boolean isReturn) {
         int left = plan.refused().size() + plan.staying().size();
         return CountText.of(apps, "app")
@@ -54,7 +54,7 @@ final class PlanText {
                                 + " behind, see the plan above");
     }
 
-    /** {@code 199 apps with 1990 pods can go, 1 cannot}. */
+    /** For example {@code 199 apps with 1990 pods can go, 1 cannot}. */
     static String summary(FailoverPlan plan) {
         int apps = (int) plan.moves().stream().map(Move::app).distinct().count();
         return CountText.of(apps, "app") + " with " + CountText.of(plan.pods(), "pod")

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What a cluster's quotas leave while apps come one after the other. */
+/** Tracks the remaining ResourceQuota of a cluster while apps are placed one after the other. */
 final class QuotaSeats {
     private final Map<String, List<ResourceQuota>> quotas;
     private final Map<String, List<LimitRange>> ranges;
@@ -28,19 +28,19 @@ final class QuotaSeats {
                         each -> each.getMetadata().getNamespace(), TreeMap::new, Collectors.toList()));
     }
 
-    /** The app's template with what the namespace fills in. */
+    /** The app's pod template with the namespace's LimitRange defaults applied. */
     PodTemplateSpec filled(String namespace, Deployment app) {
         return LimitDefaults.fill(app.getSpec().getTemplate(), ranges.getOrDefault(namespace, List.of()));
     }
 
-    /** Which quotas forbid so many more pods, in words. */
+    /** Describes each quota that the additional pods would exceed. */
     List<String> shortfalls(String namespace, PodTemplateSpec template, int more) {
         return QuotaRoom.shortfalls(quotas.getOrDefault(namespace, List.of()), template, more).stream()
                 .map(each -> each.says(more == 1 ? "1 more pod" : more + " more pods"))
                 .toList();
     }
 
-    /** The pods are coming. */
+    /** Reserves quota for the additional pods. */
     void take(String namespace, PodTemplateSpec template, int more) {
         quotas.computeIfPresent(namespace, (same, all) -> QuotaRoom.after(all, template, more));
     }

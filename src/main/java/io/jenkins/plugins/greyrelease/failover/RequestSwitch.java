@@ -12,10 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Lets the requests follow the apps, once for all: when the pods of each app are up where it goes, or its move has
- * ended, and before any pods go where they were.
+ * Switches the traffic of all apps in a single call. The switch happens after each app has either its pods available in
+ * the target or an ended move, and before any source is scaled down.
  *
- * <p>Threads: everything on the failover's own executor.
+ * <p>Threads: all methods run on the failover's serial executor.
  */
 final class RequestSwitch {
     private final FailoverHooks hooks;
@@ -26,7 +26,7 @@ final class RequestSwitch {
     private Optional<String> answer;
     private CompletableFuture<String> asked;
 
-    /** @param partly whether requests follow although an app does not come up */
+    /** @param partly whether to switch traffic even if the pods of some apps do not become available */
     RequestSwitch(FailoverHooks hooks, Executor serial, Set<AppKey> apps, boolean partly) {
         this.partly = partly;
         this.hooks = hooks;
@@ -35,7 +35,7 @@ final class RequestSwitch {
         this.answer = hooks.switchesRequests() ? Optional.empty() : Optional.of("");
     }
 
-    /** The pods of an app are available in its receivers. */
+    /** Called when the pods of an app are available in its receivers. */
     void available(AppKey app, List<Move> moves) {
         if (coming.remove(app)) {
             up.addAll(moves);
@@ -43,7 +43,10 @@ final class RequestSwitch {
         }
     }
 
-    /** The move of an app has ended. If its pods never became available, the others no longer wait for them. */
+    /**
+     * Called when the move of an app has ended. If its pods never became available, the other apps stop waiting for
+     * them.
+     */
     void ended(AppKey app) {
         if (coming.remove(app)) {
             if (!partly && answer.isEmpty()) {
@@ -61,12 +64,15 @@ final class RequestSwitch {
         }
     }
 
-    /** Why the requests have not followed; empty text: they have; empty: that is not known yet. */
+    /**
+     * The result of the switch: an empty string on success, otherwise the reason for the failure. The Optional is empty
+     * while the result is pending.
+     */
     Optional<String> answer() {
         return answer;
     }
 
-    /** How far the switch has come, as a sentence for a run that ends early; empty if this run switches no requests. */
+    /** Describes the progress of the switch, for a run that ends early; empty if this run does not switch traffic. */
     Optional<String> progress() {
         if (!hooks.switchesRequests()) {
             return Optional.empty();
@@ -81,7 +87,7 @@ final class RequestSwitch {
                                 + " where the requests go.");
     }
 
-    /** Nobody needs the answer any more. */
+    /** Cancels a pending switch. */
     void stop() {
         answer = answer.or(() -> Optional.of("stopped"));
         if (asked != null) {

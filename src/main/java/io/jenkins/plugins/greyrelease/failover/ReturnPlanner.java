@@ -22,7 +22,7 @@ final class ReturnPlanner {
         this.plan = new PlanBuilder(survey);
     }
 
-    /** @param survey of a return */
+    /** @param survey a survey that was read for a return */
     static FailoverPlan of(SiteSurvey survey) {
         return new ReturnPlanner(survey).plan();
     }
@@ -51,7 +51,10 @@ final class ReturnPlanner {
         }
     }
 
-    /** The home's own share, and those that it passed on, unless they return to their own homes in this run. */
+    /**
+     * Selects the home's own share, and the shares that it passed on, except those that return to their own homes in
+     * this run.
+     */
     private SortedSet<String> sharesFor(String home, Placement host) {
         SortedSet<String> homes = new TreeSet<>();
         host.guests().forEach((owner, guest) -> {

@@ -17,10 +17,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Labels in a target that record how many pods an app has in the sources.
+ * Labels in a target cluster that record how many pods an app has in the source clusters.
  *
- * @param cluster the target
- * @param labels those that are missing or outdated
+ * @param cluster the target cluster
+ * @param labels the labels that are missing or outdated
  */
 record SiteNote(String cluster, AppKey app, Map<String, String> labels) {
 

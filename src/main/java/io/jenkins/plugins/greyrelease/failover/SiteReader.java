@@ -32,14 +32,14 @@ final class SiteReader {
         this.lists = new NamespaceLists(cluster, scope.namespaces());
     }
 
-    /** Reads a cluster that pods leave, with the workloads that stay behind. */
+    /** Reads a source cluster, including the workloads that will not be moved. */
     CompletableFuture<SiteSnapshot> giver() {
         var deployments = lists.of(Kind.DEPLOYMENT);
         var inventory = deployments.thenCompose(all -> Inventory.read(lists, all, scope));
         return read(deployments, inventory, CompletableFuture.completedFuture(Capacity.UNKNOWN));
     }
 
-    /** Reads a cluster in which pods may start, with its capacity and with the objects and images that they need. */
+    /** Reads a target cluster, including its capacity and the objects and images that the pods need. */
     CompletableFuture<SiteSnapshot> receiver(ImageSources images) {
         var deployments = lists.of(Kind.DEPLOYMENT);
         return read(deployments, deployments.thenApply(Inventory::of), capacity())
@@ -91,7 +91,7 @@ final class SiteReader {
         var nodes = lists.everywhere(Kind.NODE);
         var pods = lists.everywhere(Kind.POD);
         var quotas = lists.of(Kind.RESOURCE_QUOTA);
-        // Their defaults only improve the estimate.
+        // LimitRanges are optional, because their defaults only improve the estimate.
         var ranges = lists.ifPermitted(lists.of(Kind.LIMIT_RANGE));
         return CompletableFuture.allOf(nodes, pods, quotas, ranges)
                 .thenApply(all -> new Capacity(

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A receiver that fills up while a plan is made. */
+/** Tracks the remaining capacity of a receiver during planning. */
 final class SiteRoom {
 
     private final SiteSnapshot site;
@@ -35,7 +35,7 @@ final class SiteRoom {
         return planned.containsKey(app) ? planned.get(app) : app(app).observed();
     }
 
-    /** Everything other than room that prevents this state. */
+    /** Lists everything that prevents this state, other than lack of capacity. */
     List<String> obstacles(AppKey app, Placement after) {
         AppSite target = app(app);
         List<String> obstacles = new ArrayList<>();
@@ -54,7 +54,7 @@ final class SiteRoom {
         return obstacles;
     }
 
-    /** Reserves room for this state, or returns what is missing and reserves nothing. */
+    /** Reserves capacity for this state, or returns the shortfalls and reserves nothing. */
     List<String> take(AppKey app, Placement after) {
         int before = planned.containsKey(app) ? planned.get(app).required() : 0;
         int more = after.required() - Math.max(app(app).replicas(), before);

@@ -18,11 +18,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a cluster showed of some namespaces, as far as it matters for apps that come or go. Immutable.
+ * The objects in the selected namespaces of a cluster that are relevant to moving apps. Immutable.
  *
  * @param apps the Deployments
- * @param priorities value of each PriorityClass; under the empty name, that of pods that name none
- * @param findings whether the pods of each app could start here; only for a receiver
+ * @param priorities the value of each PriorityClass; the empty name maps to the global default
+ * @param findings whether the pods of each app could start in this cluster; filled only for a receiver
  */
 record SiteSnapshot(
         String cluster,
@@ -41,7 +41,7 @@ record SiteSnapshot(
         findings = Map.copyOf(findings);
     }
 
-    /** What scales apps by itself. */
+    /** The HPAs and KEDA ScaledObjects in the selected namespaces. */
     record Scalers(List<HorizontalPodAutoscaler> hpas, List<GenericKubernetesResource> scaledObjects) {
         Scalers {
             hpas = List.copyOf(hpas);
@@ -50,12 +50,12 @@ record SiteSnapshot(
     }
 
     /**
-     * What there is for pods.
+     * The objects that determine how many more pods fit.
      *
-     * @param pods of all namespaces
+     * @param pods the pods of all namespaces
      */
     record Capacity(List<Node> nodes, List<Pod> pods, List<ResourceQuota> quotas, List<LimitRange> ranges) {
-        /** Of a cluster that pods only leave. */
+        /** Used for a source cluster, whose capacity is not read. */
         static final Capacity UNKNOWN = new Capacity(List.of(), List.of(), List.of(), List.of());
 
         Capacity {

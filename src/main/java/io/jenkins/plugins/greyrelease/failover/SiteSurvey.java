@@ -27,9 +27,9 @@ import java.util.stream.Stream;
  * those of {@code to} receive them. In a return it is the other way round.
  *
  * @param givers the reachable clusters that pods leave
- * @param unreachableGivers the errors of the other ones, by name
+ * @param unreachableGivers the error of each unreachable giver, by name
  * @param receivers the reachable clusters in which pods may start
- * @param unreachableReceivers the errors of the other ones, by name
+ * @param unreachableReceivers the error of each unreachable receiver, by name
  */
 record SiteSurvey(
         FailoverScope scope,
@@ -39,7 +39,7 @@ record SiteSurvey(
         List<SiteSnapshot> receivers,
         SortedMap<String, String> unreachableReceivers) {
 
-    /** How often a cluster is read before it counts as unreachable. */
+    /** The number of failed reads after which a cluster counts as unreachable. */
     private static final int ATTEMPTS = 3;
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
@@ -77,7 +77,7 @@ record SiteSurvey(
         return sites().flatMap(site -> site.apps().keySet().stream()).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The priority of an app in a giver, or else its highest one in any cluster. */
+    /** The priority of an app in a giver, or else its highest priority in any cluster. */
     int priority(AppKey app, String giver) {
         return giver(giver)
                 .filter(site -> site.apps().containsKey(app))

@@ -38,7 +38,7 @@ final class StartCheck {
      *
      * @param obstacles why its pods cannot start
      * @param singlePodClaims its PersistentVolumeClaims that only one pod can use
-     * @param warnings what could not be checked
+     * @param warnings the checks that could not be made
      */
     record Findings(List<String> obstacles, List<String> singlePodClaims, List<String> warnings) {
         static final Findings NONE = new Findings(List.of(), List.of(), List.of());

@@ -12,14 +12,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Shares of an app that go from one cluster to another. A move and a return differ only in the shares that they
+ * Shares of an app that move from one cluster to another. A move and a return differ only in the shares that they
  * select. Pure.
  *
  * @param giver the cluster that the pods leave
  * @param receiver the cluster in which they start
- * @param homes the shares that were planned
- * @param assumed the sizes of planned shares that cannot be counted in the giver, because it is off or no longer has
- *     them
+ * @param homes the home clusters of the planned shares
+ * @param assumed the sizes of planned shares that cannot be counted in the giver, because it is shut down or no longer
+ *     has them
  */
 public record Transfer(
         Scope scope, String giver, String receiver, SortedSet<String> homes, SortedMap<String, Integer> assumed) {
@@ -29,19 +29,19 @@ public record Transfer(
         assumed = Collections.unmodifiableSortedMap(new TreeMap<>(assumed));
     }
 
-    /** Which shares go. */
+    /** Selects the shares to transfer. */
     public enum Scope {
-        /** A move: all that run in the giver, also those that arrive there after the plan. */
+        /** A move: all shares that run in the giver, including those that arrive there after planning. */
         EVERYTHING,
-        /** A return: only the planned ones. */
+        /** A return: only the planned shares. */
         PLANNED,
-        /** A move from a cluster that is declared off: the giver is neither read nor written. */
+        /** A move from a cluster that is confirmed to be shut down: the giver is neither read nor written. */
         GIVER_OFF,
         /** A return from a cluster that no longer has the Deployment. */
         GIVER_DELETED
     }
 
-    /** The shares of this transfer and of another one on the same route. */
+    /** Combines this transfer with another transfer on the same route. */
     Transfer and(Transfer other) {
         SortedSet<String> allHomes = new TreeSet<>(homes);
         allHomes.addAll(other.homes);
@@ -120,20 +120,24 @@ public record Transfer(
     }
 
     private Placement withOwnShare(Placement state, Map<String, Integer> shares, AppSite target) {
-        // A note, and a move of format 2, count the guests that the cluster had at the time as its own pods.
+        // A noted pod count, like a move of format 2, counts the guests that the cluster had at the time as its own
+        // pods.
         int pods = shares.get(receiver) - state.withoutGuests(shares.keySet()).guestPods();
         int baseline = state.baseline();
         if (baseline == 0) {
-            // The cluster may have been rebuilt while it was off, and then has lost its baseline.
+            // The cluster may have been rebuilt while it was shut down, in which case it has lost its baseline.
             baseline = Math.max(0, pods);
         } else if (target.hpa().isPresent()) {
-            // The load may have grown, and it arrives before the autoscaler can react.
+            // The load may have grown, and traffic arrives before the autoscaler can react.
             baseline = Math.max(baseline, Math.min(pods, target.maxReplicas() - state.guestPods()));
         }
         return state.withBaseline(baseline).withMovedTo(Optional.empty());
     }
 
-    /** A note counts a cluster's guests as its own pods. Once the guests are known, they are not counted twice. */
+    /**
+     * A noted pod count includes the cluster's guests. Once the guests are known, subtract them so that they are not
+     * counted twice.
+     */
     private Placement withoutDoubleCount(AppSite source, Placement before, Placement after) {
         Guest noted = before.guests().get(giver);
         int added = after.guests().entrySet().stream()

@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The rank of a failover run. If two runs move the same pods, the one with the higher turn continues. A run starts with
- * a number above all that it has read, so it also takes over from a run that was killed.
+ * The rank of a failover run. If two runs move the same pods, the run with the higher turn continues. A run starts with
+ * a number above all numbers that it has read, so it also takes over from a run that was killed.
  *
- * @param id orders runs that start at the same time
+ * @param id breaks the tie between runs that start at the same time
  */
 public record Turn(int number, String id) implements Comparable<Turn> {
 

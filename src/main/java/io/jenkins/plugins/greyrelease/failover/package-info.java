@@ -1,6 +1,6 @@
 /**
- * Moves apps from one cluster to another, because their cluster is down or will be. Start with {@link
- * io.jenkins.plugins.greyrelease.failover.Placement}, the state that labels of each Deployment record. Plans and
- * decisions are pure.
+ * Moves apps from one cluster to another during an outage or before a planned shutdown. Start reading at
+ * {@link io.jenkins.plugins.greyrelease.failover.Placement}, the state that is stored in the labels of each Deployment.
+ * Plans and decisions are pure.
  */
 package io.jenkins.plugins.greyrelease.failover;

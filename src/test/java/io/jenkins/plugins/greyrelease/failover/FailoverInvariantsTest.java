@@ -17,7 +17,7 @@ class FailoverInvariantsTest {
 
     private final ThreeSites sites = new ThreeSites(1).app("cart", 4, 2, 0).started();
 
-    /** @param label the value of a label of a move; null removes it */
+    /** @param label the value of the baseline label; null removes it */
     private void write(String cluster, int replicas, String label) {
         String value = label == null ? "null" : "\"" + label + "\"";
         sites.server(cluster)

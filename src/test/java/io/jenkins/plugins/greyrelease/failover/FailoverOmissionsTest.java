@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A failover names what it leaves out, and does not report success for it. */
+/** A failover lists the workloads that it does not move, and does not report success for them. */
 class FailoverOmissionsTest {
 
     private static final Map<String, Object> BACK = Map.of("back", true);

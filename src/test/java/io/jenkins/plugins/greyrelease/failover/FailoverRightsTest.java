@@ -13,7 +13,7 @@ import io.jenkins.plugins.greyrelease.simulator.SimulatedCluster;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.Rbac;
 import org.junit.jupiter.api.Test;
 
-/** Apps that move and return with the rights of the example and no others. */
+/** Moves and returns apps with only the permissions of the example RBAC roles. */
 class FailoverRightsTest {
 
     @Test
@@ -27,7 +27,7 @@ class FailoverRightsTest {
 
         FailoverResult away = sites.run(false);
         FailoverResult back = sites.run(true);
-        // the history has a record now, which is patched
+        // The history ConfigMap exists by now, so this run patches it.
         FailoverResult again = sites.run(false);
 
         assertThat(away.outcome()).as(away.reason()).isEqualTo(Outcome.DONE);

@@ -225,7 +225,7 @@ class FailoverSequencesTest {
         sites.app(APP, 4, 2, 0).started();
         sites.end(sites.hpaPolicy(APP, WEST, 2, 20));
         sites.move("east", "west");
-        // It reads the Deployment before the return, and the autoscaler after it.
+        // hpaPolicy reads the Deployment before the return, and the autoscaler after it.
         sites.rig.ports.get("west").timeout(Duration.ofMinutes(5));
         sites.rig
                 .ports

@@ -50,7 +50,7 @@ class FailoverTest {
         assertThat(deeds(sites.old)).containsExactly("ann: returned from nh-a to gd9-a");
     }
 
-    /** What the history says of the cart. */
+    /** The history entries of the app cart. */
     private static List<String> deeds(SimulatedCluster cluster) {
         return AppDeeds.in(cluster.server().get(Kind.CONFIG_MAP, TwoSites.NS, ReleaseLabels.own("cart"))).stream()
                 .map(each -> each.by() + ": " + each.text())
@@ -254,7 +254,7 @@ class FailoverTest {
         assertThat(sites.replicas(sites.old, "web")).isZero();
     }
 
-    /** Its load comes later than its pods: without a higher minimum it would take them off again. */
+    /** Traffic arrives after the pods, so without a higher minimum the autoscaler would remove them again. */
     @Test
     void anAutoscalerKeepsThePodsThatCameAndGetsItsOwnMinimumBack() {
         TwoSites sites = new TwoSites(1, 4).app("cart", 4, 2, "1");

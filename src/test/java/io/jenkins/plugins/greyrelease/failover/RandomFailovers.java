@@ -29,7 +29,7 @@ final class RandomFailovers {
     private static final int MAX_REPLICAS = 90;
     private static final String APP = "cart";
 
-    /** Its name and the names of its pods start with that of the app. */
+    /** An app whose name and pod names start with the name of the app under test. */
     private static final String NEIGHBOUR = "cart-web";
 
     private final SplittableRandom random;
@@ -160,7 +160,7 @@ final class RandomFailovers {
         }
     }
 
-    /** A tool that replaces objects, and does not patch them, also removes our labels. */
+    /** A tool that replaces objects instead of patching them also removes the failover labels. */
     private void resetByGitOps(String cluster) {
         boolean replaces = random.nextInt(3) == 0;
         reset(cluster, Kind.DEPLOYMENT, "replicas", inGit.get(cluster), replaces);

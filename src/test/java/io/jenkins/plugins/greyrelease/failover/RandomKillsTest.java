@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Runs in both directions, up to three beside each other, that are killed, cut off and slowed down at random. */
+/** Up to three concurrent failovers in both directions, which are killed, disconnected and slowed down at random. */
 class RandomKillsTest {
     private static final long SEEDS = Long.getLong("grey.seeds", 60);
     private static final Map<String, Integer> PODS = Map.of("cart", 5, "web", 3);
@@ -47,11 +47,11 @@ class RandomKillsTest {
                             .begin(Fault.always(call -> true, Fault.slow(Duration.ofMillis(random.nextInt(9000)))));
                 case 2 -> troubled.port().begin(Fault.always(Fault.WRITES, new FaultEffect.LoseAnswer()));
                 default -> {
-                    // a quiet time
+                    // No fault.
                 }
             }
             sites.time.advance(Duration.ofMillis(random.nextInt(60_000)));
-            // a wrong "yes": it is alive
+            // Confirm wrongly that the cluster is shut down.
             sites.asked.forEach(each -> each.complete(""));
             sites.time.advance(Duration.ofMillis(random.nextInt(60_000)));
             sites.fleet.clusters().forEach(each -> each.port().heal());

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 @OnRealClusters
 class RealFailoverTest {
 
-    /** More than the writes of one move or return, with those of its Leases. */
+    /** More than the number of writes of one move or return, including its Lease writes. */
     private static final int WRITES = 16;
 
     private final RealClusters real = new RealClusters();

@@ -49,7 +49,7 @@ public final class ThreeSites {
     public final Rig rig;
     final List<String> log = new ArrayList<>();
 
-    /** Whether steps that start from now on may write Leases. The role of earlier versions does not allow it. */
+    /** Whether steps that start later may write Leases. The RBAC role of earlier versions does not allow it. */
     boolean mayUseLeases = true;
 
     private final long seed;
@@ -89,7 +89,7 @@ public final class ThreeSites {
         return this;
     }
 
-    /** Waits until the pods run, and starts to check the invariants. */
+    /** Waits until the pods are running, and starts checking the invariants. */
     public ThreeSites started() {
         rig.time.advance(Duration.ofSeconds(40));
         rig.invariants.watchFailovers(List.copyOf(rig.servers.values()), Set.of(NS));
@@ -97,7 +97,7 @@ public final class ThreeSites {
         return this;
     }
 
-    /** Starts {@code clusterFailover}. The question whether a cluster is off is answered with yes. */
+    /** Starts {@code clusterFailover}. The prompt to confirm that a cluster is shut down is always accepted. */
     public Run start(ControllerProcess process, List<String> from, List<String> to, Map<String, Object> more) {
         Map<String, Object> given = new LinkedHashMap<>(Map.of("from", from, "to", to, "namespaces", NS));
         given.putAll(more);
@@ -109,7 +109,7 @@ public final class ThreeSites {
                     to,
                     app -> args.apps().isEmpty() || args.apps().contains(app.app()),
                     args.terms().back());
-            // A write of a killed process may still be on its way.
+            // A write of a killed process may still be in flight.
             process.onDeath(() -> rig.time.after(Duration.ofSeconds(30), command::ended));
             run.outcome().thenAccept(outcome -> {
                 if (outcome.status() == Status.SUCCESS) {
@@ -228,7 +228,7 @@ public final class ThreeSites {
         server(cluster).scale(Rig.OWNER, Kind.DEPLOYMENT, NS, app, replicas);
     }
 
-    /** Sets the CPU that the app's pods in a cluster use together. Without it, autoscalers get no metrics. */
+    /** Sets the total CPU usage of the app's pods in a cluster. Without it, autoscalers get no metrics. */
     void load(String cluster, String app, int millicores) {
         note("the load of " + app + " in " + cluster + " is " + millicores + "m");
         rig.clusters.get(cluster).controllers().load().put(NS, app, LoadModel.Load.cpu(LoadTrace.constant(millicores)));
@@ -251,7 +251,7 @@ public final class ThreeSites {
         return server(cluster).get(Kind.HPA, NS, app).getSpec().getMinReplicas();
     }
 
-    /** The labels of moves on all Deployments and autoscalers. Notes are not among them. */
+    /** The move labels on all Deployments and autoscalers, excluding noted pod counts. */
     List<String> labels() {
         return CLUSTERS.stream()
                 .flatMap(cluster -> Stream.<HasMetadata>concat(

@@ -46,7 +46,7 @@ final class TwoSites {
     final SimulatedCluster old;
     final SimulatedCluster fresh;
 
-    /** @param nodes of each cluster, 16 cores each */
+    /** @param nodes the number of nodes in each cluster, with 16 cores each */
     TwoSites(long seed, int nodes) {
         ids = new SeededIds(new SplittableRandom(seed));
         ClusterSpec.Simulate machines = new ClusterSpec.Simulate(nodes, 1, "16", "64Gi");
@@ -61,12 +61,12 @@ final class TwoSites {
                 name, name.replaceFirst("-.*", ""), new TreeMap<>(), List.of(), Optional.empty(), machines);
     }
 
-    /** The app in both clusters, with a Service. */
+    /** Creates the app in both clusters, with a Service. */
     TwoSites app(String name, int oldPods, int freshPods, String cpu) {
         return app(name, oldPods, freshPods, cpu, same -> same);
     }
 
-    /** @param change of both Deployments */
+    /** @param change applied to both Deployments */
     TwoSites app(String name, int oldPods, int freshPods, String cpu, UnaryOperator<DeploymentBuilder> change) {
         create(old, name, oldPods, cpu, change);
         create(fresh, name, freshPods, cpu, change);
@@ -105,7 +105,7 @@ final class TwoSites {
                         .build());
     }
 
-    /** Needs an account, a pull secret, settings and a volume beside itself. */
+    /** Makes the app depend on a ServiceAccount, a pull Secret, a ConfigMap and a PersistentVolumeClaim. */
     static DeploymentBuilder needy(DeploymentBuilder app) {
         return app.editSpec()
                 .editTemplate()
@@ -126,7 +126,7 @@ final class TwoSites {
                 .endSpec();
     }
 
-    /** @param min null: Kubernetes' own */
+    /** @param min null for the Kubernetes default */
     static void autoscaler(SimulatedCluster cluster, String app, Integer min, int max) {
         put(cluster, Kind.HPA, autoscaler(app, min, max));
     }
@@ -149,7 +149,7 @@ final class TwoSites {
         cluster.server().create(SimulatedCluster.OWNER, kind, object);
     }
 
-    /** Everything runs. */
+    /** Waits until all pods are running. */
     TwoSites settled() {
         assertThat(fleet.settle(time, Duration.ofMinutes(30)))
                 .as(() -> old.unsettled() + " " + fresh.unsettled())
@@ -157,7 +157,7 @@ final class TwoSites {
         return this;
     }
 
-    /** All apps from gd9-a to nh-a. */
+    /** The scope that moves all apps from gd9-a to nh-a. */
     FailoverScope scope(ControllerProcess life) {
         Fleet seen = new Fleet(fleet.clusters().stream()
                 .map(each -> new FleetMember(each.member().spec(), life.cluster(each.port())))
@@ -193,10 +193,10 @@ final class TwoSites {
     }
 
     private final Map<String, Integer> serving = new TreeMap<>();
-    /** Fewest available pods that each app has had in both clusters together, since {@link #watched}. */
+    /** The minimum number of available pods that each app has had in both clusters together, since {@link #watched}. */
     final Map<String, Integer> fewest = new TreeMap<>();
 
-    /** From now on the apps' pods are counted at every change. */
+    /** Starts counting the apps' available pods at every change. */
     TwoSites watched() {
         for (SimulatedCluster cluster : fleet.clusters()) {
             cluster.server().list(Kind.POD, NS, null).forEach(pod -> count(null, pod));
@@ -231,15 +231,15 @@ final class TwoSites {
         return ready ? 1 : 0;
     }
 
-    /** What runs have said. */
+    /** The log lines of all runs. */
     final List<String> log = new ArrayList<>();
-    /** Questions whether clusters are off, with their answers. */
+    /** The prompts to confirm that clusters are shut down; a test completes them with its reply. */
     final List<CompletableFuture<String>> asked = new ArrayList<>();
 
-    /** Sends requests to new pods; null: nobody does. */
+    /** The traffic switch; null if there is none. */
     Function<List<FailoverPlan.Move>, CompletableFuture<String>> requests;
 
-    /** A run, of a process that dies with this life. */
+    /** Creates a failover that dies with the given process. */
     Failover failover(ControllerProcess life, FailoverTerms terms) {
         return new Failover(scope(life), terms, Registries.NONE, life.scheduler(time), ids, new FailoverHooks() {
             @Override
@@ -288,7 +288,7 @@ final class TwoSites {
         return app(cluster, name).getSpec().getReplicas();
     }
 
-    /** Labels of moves on an app, or on what scales it. */
+    /** The failover labels on a Deployment or an autoscaler. */
     static List<String> marks(HasMetadata object) {
         return object.getMetadata().getLabels() == null
                 ? List.of()
