@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * An app that a run releases, perhaps several times: in some clusters first, in others later. Immutable.
+ * The release state of one app in a run. A run may release an app several times, first in some clusters and later in
+ * others. Immutable.
  *
- * @param app with its namespace, such as {@code shop/cart}
- * @param image empty: not known
- * @param known what GitLab knows as the commit's status; null: nothing
- * @param clusters in the order of their turns
+ * @param app the name with its namespace, such as {@code shop/cart}
+ * @param image empty if unknown
+ * @param known the commit status last reported to GitLab; null if none was reported
+ * @param clusters in the order in which they started
  */
 record AppReport(
         String app,
@@ -32,18 +33,18 @@ record AppReport(
         return state != known || clusters.stream().anyMatch(ClusterReport::isBehind);
     }
 
-    /** GitLab knows this state of the commit. */
+    /** Returns a copy which records that this commit status was reported to GitLab. */
     AppReport told(DeployState what) {
         return new AppReport(app, image, state, what, clusters);
     }
 
-    /** With other reports of clusters. */
+    /** Returns a copy with the change applied to each cluster report. */
     AppReport with(UnaryOperator<ClusterReport> change) {
         return new AppReport(
                 app, image, state, known, clusters.stream().map(change).toList());
     }
 
-    /** What a release of this version says. */
+    /** Applies a notification from a release of this version. */
     AppReport heard(Notice notice) {
         String text = notice.text();
         AppReport now = notice.release()
@@ -68,7 +69,10 @@ record AppReport(
         };
     }
 
-    /** What a release of an earlier version says: where that runs, this one does no longer. */
+    /**
+     * Applies a notification from a release of an earlier version. A cluster that completes that release no longer runs
+     * this version.
+     */
     AppReport replaced(Notice notice) {
         return notice.kind() == Notice.Kind.CLUSTER_DONE
                 ? as(DeployState.FAILED)
@@ -93,7 +97,10 @@ record AppReport(
                 .with(each -> notice.clusters().contains(each.cluster()) ? each.with(now, text) : each);
     }
 
-    /** Of clusters that never had their turn nothing is told, but where a release ends well it is everywhere. */
+    /**
+     * Clusters that never started are not reported, unless the release succeeded, in which case all clusters run this
+     * version.
+     */
     private AppReport ended(Notice notice) {
         return switch (notice.outcome()) {
             case "released" -> at(notice, DeployState.SUCCESS, "runs it").as(DeployState.SUCCESS);

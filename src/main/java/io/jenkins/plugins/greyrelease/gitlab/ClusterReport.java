@@ -3,11 +3,11 @@ package io.jenkins.plugins.greyrelease.gitlab;
 import edu.umd.cs.findbugs.annotations.CheckForNull;
 
 /**
- * A cluster that a commit is released in. Immutable.
+ * The release state of a commit in one cluster. Immutable.
  *
- * @param text what there is to say of it, for people
- * @param known what GitLab knows of it; null: nothing
- * @param deployment GitLab's id of it; 0: there is none
+ * @param text a human-readable status
+ * @param known the state last reported to GitLab; null if none was reported
+ * @param deployment the id of the GitLab deployment; 0 if there is none
  */
 record ClusterReport(
         String cluster,
@@ -24,7 +24,7 @@ record ClusterReport(
         return new ClusterReport(cluster, now, words, known, deployment);
     }
 
-    /** GitLab knows this state, under this id. */
+    /** Returns a copy which records that this state was reported to GitLab under this deployment id. */
     ClusterReport told(DeployState what, long id) {
         return new ClusterReport(cluster, state, text, what, id);
     }

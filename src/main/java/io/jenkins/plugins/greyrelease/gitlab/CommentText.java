@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 final class CommentText {
     private CommentText() {}
 
-    /** What only the comments of this job begin with; people do not see it. */
+    /** The hidden marker at the start of a comment, which identifies the comments of this job. */
     static String mark(CommitLink link) {
-        // two hyphens would end what people do not see
+        // Two hyphens could end the HTML comment.
         return "<!-- grey-release: " + Printable.line(link.job()).replace("--", "- -") + " -->";
     }
 
-    /** The whole comment; empty while nothing is released. */
+    /** The whole comment; empty if no release has started. */
     static String of(CommitLink link) {
         if (link.apps().isEmpty()) {
             return "";
@@ -34,11 +34,11 @@ final class CommentText {
     }
 
     /**
-     * A code span, so that names and numbers in the text notify nobody and link to nothing. It has one line, because
-     * GitLab runs a line that starts with a slash as a quick action.
+     * Wraps the text in a code span, so that names and numbers in it do not become mentions or links. The span has one
+     * line, because GitLab runs a line that starts with a slash as a quick action.
      */
     private static String code(String text) {
-        // A backslash before a pipe would cancel the one that escapes it.
+        // A backslash before a pipe would cancel the backslash that escapes the pipe.
         String plain = Printable.line(text).replace('`', '\'').replace("\\|", "\\ |");
         return text.isEmpty() ? "" : "`" + plain.replace("|", "\\|") + "`";
     }

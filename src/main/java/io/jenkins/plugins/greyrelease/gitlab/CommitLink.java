@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A run that releases a commit, as it is kept: how far it is, and what GitLab knows of that. Immutable.
+ * The stored state of a run that releases a commit: its progress, and what has been reported to GitLab. Immutable.
  *
- * @param run identifies the run now, such as {@code shop/release#12}
- * @param job what the run was one of when it began; the comment is found again by it
- * @param page of the run; empty: none
- * @param project path or number
- * @param commit as it was named: its id, a branch or a tag
- * @param id of the commit; empty: not known yet
- * @param only names of apps whose releases are told; none: all
- * @param apps what it releases
- * @param comment what GitLab knows as the comment; empty: nothing
- * @param told ids of what was heard lately
- * @param ended whether the run has
+ * @param run the current id of the run, such as {@code shop/release#12}
+ * @param job the name of the job when the run started; used to find the comment again
+ * @param page the URL of the run; empty if there is none
+ * @param project the path or numeric id of the project
+ * @param commit the commit as the user specified it: an id, a branch or a tag
+ * @param id the resolved commit id; empty until it is resolved
+ * @param only the names of the apps to report; if empty, all apps
+ * @param apps the apps that the run releases
+ * @param comment the comment last written to GitLab; empty if none was written
+ * @param told the ids of recently received notifications
+ * @param ended whether the run has ended
  */
 public record CommitLink(
         String run,
@@ -39,14 +39,14 @@ public record CommitLink(
         told = List.copyOf(told);
     }
 
-    /** One that begins. */
+    /** Creates the link of a run that has not released anything yet. */
     public static CommitLink begin(String run, String page, String project, String commit, List<String> only) {
-        // a run of the command has a name that no other one has
+        // Each run of the command line tool has a unique name, so map them all to one job.
         String job = run.replaceFirst("#\\d+$", "").replaceFirst("^grey \\w+$", "grey");
         return new CommitLink(run, job, page, project, commit, "", only, List.of(), "", List.of(), false);
     }
 
-    /** After something has happened. */
+    /** Applies a notification. */
     CommitLink heard(Notice notice, List<String> ids) {
         CommitLink known = new CommitLink(run, job, page, project, commit, id, only, apps, comment, ids, ended);
         if (notice.release().isEmpty()
@@ -61,7 +61,7 @@ public record CommitLink(
                     .orElse(known);
         }
         if (before.isEmpty() && subject.namespace().isEmpty()) {
-            // an approval before any release
+            // An approval that comes before any release.
             return known;
         }
         AppReport now = before.orElseGet(() -> AppReport.begin(subject.namespace() + "/" + subject.app()))
@@ -71,14 +71,14 @@ public record CommitLink(
         return new CommitLink(run, job, page, project, commit, id, only, all, comment, ids, ended);
     }
 
-    /** Approvals do not know the namespace. */
+    /** Approval notifications have no namespace. */
     private static boolean isOf(Notice.Subject subject, AppReport report) {
         return subject.namespace().isEmpty()
                 ? report.app().endsWith("/" + subject.app())
                 : report.app().equals(subject.namespace() + "/" + subject.app());
     }
 
-    /** With other reports of apps. */
+    /** Returns a copy with the change applied to each app report. */
     CommitLink with(UnaryOperator<AppReport> change) {
         return new CommitLink(
                 run,
@@ -94,22 +94,22 @@ public record CommitLink(
                 ended);
     }
 
-    /** GitLab has said which commit it is: a branch may move. */
+    /** Stores the commit id that GitLab resolved, because a branch may move later. */
     CommitLink found(String as) {
         return new CommitLink(run, job, page, project, commit, as, only, apps, comment, told, ended);
     }
 
-    /** GitLab knows this comment. */
+    /** Records that this comment was written to GitLab. */
     CommitLink commented(String text) {
         return new CommitLink(run, job, page, project, commit, id, only, apps, text, told, ended);
     }
 
-    /** The run is called otherwise by now. */
+    /** Returns a copy with the new id of the run. */
     CommitLink renamed(String otherRun) {
         return new CommitLink(otherRun, job, page, project, commit, id, only, apps, comment, told, ended);
     }
 
-    /** The run has ended. */
+    /** Marks the run as ended. */
     CommitLink over() {
         return new CommitLink(run, job, page, project, commit, id, only, apps, comment, told, true);
     }

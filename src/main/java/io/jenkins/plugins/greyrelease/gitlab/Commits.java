@@ -9,15 +9,15 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The commits that runs release: GitLab is told how far each one is. */
+/** Reports to GitLab the progress of the commits that runs release. */
 public final class Commits extends RunFollowers<LinkedCommit> {
     private final Supplier<Optional<GitLab>> gitlab;
     private final LinkStore<CommitLink> store;
 
     /**
-     * @param gitlab as it is configured now
-     * @param log takes what people should know of a run: the run and a line
-     * @param busy whether a release of a run that has ended goes on without it
+     * @param gitlab supplies the currently configured GitLab
+     * @param log receives the id of a run and a line for its log
+     * @param busy whether a release is still in progress after its run has ended
      */
     public Commits(
             Supplier<Optional<GitLab>> gitlab,
@@ -35,7 +35,10 @@ public final class Commits extends RunFollowers<LinkedCommit> {
         return store.open().stream().map(link -> new LinkedCommit(link, this)).toList();
     }
 
-    /** From now on GitLab hears what the run releases of this commit; a run that has said so before changes nothing. */
+    /**
+     * Starts reporting the run's releases of this commit to GitLab. Does nothing if the run is already linked to the
+     * commit.
+     */
     public void link(CommitLink link) {
         execute(() -> {
             LinkedCommit commit = new LinkedCommit(link, this);

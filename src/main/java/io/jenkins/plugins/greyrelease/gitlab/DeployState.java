@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.gitlab;
 
 import java.util.Locale;
 
-/** How far a release is, in the words that GitLab has for deployments and for statuses of commits alike. */
+/** The state of a release. GitLab uses these values for both deployments and commit statuses. */
 enum DeployState {
     RUNNING,
     SUCCESS,

@@ -23,11 +23,13 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** A GitLab. Thread-safe; no call blocks, and each fails with {@link HttpFailure}. */
+/**
+ * A client for the GitLab REST API. Thread-safe. Calls do not block, and their futures fail with {@link HttpFailure}.
+ */
 public final class GitLab {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{40,64}");
     private static final int PAGE = 100;
-    /** What it answers where a status is what it is to become. */
+    /** GitLab's error message when a commit status already has the requested state. */
     private static final String SAME = "Cannot transition status";
 
     private final String url;
@@ -35,9 +37,8 @@ public final class GitLab {
     private final HttpCaller caller;
 
     /**
-     * @param url http or https, with GitLab's path if it has one; a slash at its end does not matter
-     * @param login who to be there, asked for each question; does not block for long
-     * @param client sends
+     * @param url an http or https URL, including GitLab's base path if it has one; a trailing slash is ignored
+     * @param login supplies the credentials for each request; must not block for long
      */
     public GitLab(String url, Supplier<ServiceLogin> login, RetryingClient client) {
         this.url = url.replaceFirst("/+$", "");
@@ -46,15 +47,15 @@ public final class GitLab {
     }
 
     /**
-     * Where a commit is in a project.
+     * A resolved commit in a project.
      *
-     * @param id all of it
-     * @param ref the branch or tag by which GitLab finds its merge requests
-     * @param requests numbers of the merge requests that it is in
+     * @param id the full commit id
+     * @param ref the branch or tag by which GitLab finds the commit's merge requests
+     * @param requests the numbers of the merge requests that contain the commit
      */
     record Place(String id, String ref, boolean tag, List<Long> requests) {}
 
-    /** The path of a project, of the address that it is cloned from; empty: it is none of such. */
+    /** Extracts the project path from a clone URL; empty if the URL has no such path. */
     public Optional<String> project(String remote) {
         String plain = Redaction.plain(remote);
         String path = plain.startsWith(url + "/")
@@ -111,7 +112,7 @@ public final class GitLab {
         return CompletableFuture.completedFuture(new Place(id, branch, false, numbers));
     }
 
-    /** Sets the status of a commit; it has one for each name. */
+    /** Sets the status of a commit. A commit has one status for each name. */
     CompletableFuture<Void> status(String project, Place commit, DeployState state, String name, String page) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("state", state.word());
@@ -128,10 +129,10 @@ public final class GitLab {
     }
 
     /**
-     * Tells of a deployment.
+     * Creates or updates a deployment.
      *
-     * @param before its id; 0: it begins
-     * @return its id
+     * @param before the id of the deployment to update; 0 to create one
+     * @return the id of the deployment
      */
     CompletableFuture<Long> deployed(String project, Place commit, String environment, DeployState state, long before) {
         String all = "/projects/" + encoded(project) + "/deployments";
@@ -152,8 +153,8 @@ public final class GitLab {
     }
 
     /**
-     * Writes a comment on a merge request, in place of the one that has the same mark; where another account has
-     * written that, such as the one of a token that has expired, beside it.
+     * Writes a comment on a merge request, replacing the comment that has the same marker. If another account wrote
+     * that comment, such as the account of an expired token, a new comment is added instead.
      */
     CompletableFuture<Void> comment(String project, long request, String mark, String text) {
         String notes = "/projects/" + encoded(project) + "/merge_requests/" + request + "/notes";
@@ -176,7 +177,7 @@ public final class GitLab {
                     .filter(each -> each.path("body").asText().startsWith(mark))
                     .findFirst()
                     .map(each -> each.path("id").asLong());
-            // a page may have fewer than it could: GitLab leaves out what the account may not see
+            // A short page is not necessarily the last, because GitLab omits notes that the account may not see.
             boolean last = answer.header("X-Next-Page").orElse("").isEmpty();
             return mine.isPresent() || last
                     ? CompletableFuture.completedFuture(mine)
@@ -196,13 +197,13 @@ public final class GitLab {
                         throw explained(doing, failure);
                     });
         } catch (IllegalStateException e) {
-            // the credentials cannot be had
+            // The credentials are not available.
             return CompletableFuture.failedFuture(
                     new HttpFailure(caller.system(), doing, Reason.UNAUTHORIZED, 0, e.getMessage(), ""));
         }
     }
 
-    /** GitLab hides what an account may not see: it is not found. */
+    /** Adds a hint to a 404 response, which GitLab also returns for objects that the account may not see. */
     private static CompletionException explained(String doing, Throwable failure) {
         Throwable cause = Causes.of(failure);
         return new CompletionException(
@@ -214,7 +215,7 @@ public final class GitLab {
                         : cause);
     }
 
-    /** Its API takes tokens only; of a user with a password the password is one. */
+    /** GitLab's API accepts only tokens, so the password of username/password credentials is used as the token. */
     private static ServiceLogin token(ServiceLogin given) {
         return given instanceof ServiceLogin.Basic user ? new ServiceLogin.Bearer(user.password()) : given;
     }

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * One commit that a run releases. What GitLab knows is compared with how far the release is, and what differs is
- * written: no state is told that is over by then.
+ * Reports the release of one commit to GitLab. It compares the current state with the state last reported and writes
+ * only the differences, so outdated intermediate states are never sent.
  */
 public final class LinkedCommit extends RunFollower {
     private static final int REMEMBERED = 500;
@@ -105,7 +105,7 @@ public final class LinkedCommit extends RunFollower {
         return writing.all().thenApply(done -> new Attempt(() -> save(writing.noted(link)), writing.failed));
     }
 
-    /** One look at what GitLab is to know; what fails does not keep the rest from being written. */
+    /** One attempt to bring GitLab up to date. A failed write does not prevent the remaining writes. */
     private static final class Writing {
         private final GitLab gitlab;
         private final CommitLink link;
@@ -123,7 +123,7 @@ public final class LinkedCommit extends RunFollower {
                     .exceptionally(this::noteFailure);
         }
 
-        /** What GitLab knows by now, noted in what has become of the link meanwhile. */
+        /** Records the successful writes in the current link, which may have changed since the attempt started. */
         CommitLink noted(CommitLink now) {
             CommitLink noted = now;
             for (UnaryOperator<CommitLink> each : written) {
@@ -152,7 +152,7 @@ public final class LinkedCommit extends RunFollower {
             return text.equals(link.comment()) ? all : then(all, () -> commented(place, text));
         }
 
-        /** One call after the other: GitLab limits how many come at once. */
+        /** Runs the calls sequentially, because GitLab limits concurrent requests. */
         private CompletableFuture<Void> then(CompletableFuture<Void> before, Supplier<CompletableFuture<Void>> next) {
             return before.thenCompose(done -> next.get()).exceptionally(this::noteFailure);
         }
@@ -162,7 +162,7 @@ public final class LinkedCommit extends RunFollower {
             return null;
         }
 
-        /** What begins again is another deployment. */
+        /** A cluster that starts again gets a new GitLab deployment. */
         private CompletableFuture<Void> deployed(Place place, AppReport app, ClusterReport cluster) {
             long before = cluster.state() == DeployState.RUNNING ? 0 : cluster.deployment();
             String environment = app.app() + "/" + cluster.cluster();

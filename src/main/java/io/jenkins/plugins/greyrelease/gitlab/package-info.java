@@ -1,5 +1,5 @@
 /**
- * What a GitLab is told of releases: the status of a commit, one comment on its merge request, and a deployment for
- * each cluster. Its REST API needs few calls, which are written here.
+ * Reports releases to GitLab: a commit status, one comment on the commit's merge request, and a deployment for each
+ * cluster. Only a few REST calls are needed, so they are written by hand.
  */
 package io.jenkins.plugins.greyrelease.gitlab;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What people see in GitLab of the releases of a run. */
+/** Tests the commit statuses, deployments and comments that a run's releases produce in GitLab. */
 class CommitsTest {
     private static final String URL = "https://gitlab.example";
     private static final String RUN = "shop/release#12";
@@ -36,7 +36,7 @@ class CommitsTest {
     private final StandInGitLab server = new StandInGitLab().with("glpat-1");
     private final StandInProject cart = server.project("shop/cart");
     private final List<String> log = new ArrayList<>();
-    /** As Jenkins keeps them. */
+    /** The links, serialized as Jenkins stores them. */
     private final Map<String, String> disk = new LinkedHashMap<>();
 
     private ControllerProcess life = new ControllerProcess();
@@ -199,7 +199,7 @@ class CommitsTest {
         assertThat(cart.notes(request).get(0)).contains("cart:2.0", "runs an earlier version again");
     }
 
-    /** First in some clusters, then in others, and in one of them once more. */
+    /** The run releases in one cluster first, and then in that cluster again and in another. */
     @Test
     void severalReleasesOfARunAreOneReport() {
         cart.branch("main", COMMIT);
