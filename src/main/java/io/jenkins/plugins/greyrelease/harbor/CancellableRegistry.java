@@ -19,14 +19,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * A registry until it is halted: then every call fails, and blobs that are being read end at their next piece.
+ * Wraps a registry so that it can be cancelled. After cancellation every call fails, and blob reads fail at their next
+ * chunk.
  *
- * @param why the reason to halt; empty: go on
+ * @param why supplies the reason for the cancellation; empty if not cancelled
  */
 record CancellableRegistry(Registry registry, Supplier<Optional<String>> why, Scheduler scheduler) implements Registry {
     private static final Duration LOOK = Duration.ofSeconds(1);
 
-    /** What calls fail with that were not made any more. */
+    /** The failure of a call that was skipped because of the cancellation. */
     static final class HaltedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -103,7 +104,10 @@ record CancellableRegistry(Registry registry, Supplier<Optional<String>> why, Sc
         });
     }
 
-    /** An upload may have to wait for others, for long; who halts does not wait for its turn. */
+    /**
+     * An upload may be queued behind others for a long time. Poll for cancellation, so that the caller does not have to
+     * wait until the upload starts.
+     */
     private void waits(AtomicBoolean begun, CompletableFuture<Void> end) {
         if (begun.get() || end.isDone()) {
             return;

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a destination lacks of what was wished for, asked of itself. Thread-safe.
+ * Queries a destination registry for the parts of a request that it lacks. Thread-safe.
  *
- * @param source has the same image
+ * @param source a registry that has the same image
  */
 record DestinationCheck(Registry there, Registry source, SyncRequest request) {
-    /** Everything that is lacking, each in a few words; none: all is there. */
+    /** A short description of each missing part; empty if nothing is missing. */
     CompletableFuture<List<String>> lacks() {
         return ImageVerification.of(there, source, request.repository(), request.digest())
                 .thenCompose(proof -> {
@@ -32,7 +32,10 @@ record DestinationCheck(Registry there, Registry source, SyncRequest request) {
                 });
     }
 
-    /** Whether the image itself is known there, with its signature if that is asked for: enough to look closer. */
+    /**
+     * Whether the destination has the image's manifest, and its signature if one is required. A quick test before the
+     * full check.
+     */
     CompletableFuture<Boolean> arrived() {
         return there.stored(request.repository(), request.digest().toString())
                 .thenCompose(found -> found.isEmpty() ? CompletableFuture.completedFuture(false) : signed());

@@ -27,9 +27,10 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
- * Harbor's own API at one registry, as far as it is used. Robot accounts log in with name and secret, at each call.
+ * A client for the parts of Harbor's API that the plugin uses. Each request authenticates with the name and secret of a
+ * robot account.
  *
- * <p>Futures fail with {@link HttpFailure} and end on the client's threads. Thread-safe.
+ * <p>Futures fail with {@link HttpFailure} and complete on the HTTP client's threads. Thread-safe.
  */
 public final class Harbor {
     private static final int PAGE = 100;
@@ -49,10 +50,9 @@ public final class Harbor {
     }
 
     /**
-     * @param name the registry is configured by
-     * @param url its address, such as {@code https://harbor.example}
-     * @param login who to be there, asked for at each call; does not block for long
-     * @param client sends
+     * @param name the configured name of the registry
+     * @param url its URL, such as {@code https://harbor.example}
+     * @param login supplies the credentials for each request; must not block for long
      */
     public Harbor(String name, URI url, Supplier<ServiceLogin> login, RetryingClient client) {
         this.url = url;
@@ -60,12 +60,11 @@ public final class Harbor {
         this.caller = new HttpCaller("registry " + name, client);
     }
 
-    /** The name in messages. */
+    /** The name of this registry in messages. */
     String system() {
         return caller.system();
     }
 
-    /** Where time comes from. */
     Scheduler scheduler() {
         return caller.client().scheduler();
     }
@@ -76,7 +75,7 @@ public final class Harbor {
                 .thenApply(all -> all.stream().map(HarborAnswers::policy).toList());
     }
 
-    /** Starts a policy: its execution's number. */
+    /** Starts a policy and returns the id of the execution. */
     CompletableFuture<Long> start(HarborPolicy policy) {
         ApiClient client = client("start replication policy '" + policy.name() + "'");
         StartReplication which = new StartReplication().policyId(policy.id());
@@ -84,14 +83,14 @@ public final class Harbor {
                 .thenApply(answer -> HarborAnswers.number(answer.getHeaders(), system()));
     }
 
-    /** How far an execution says it is. */
+    /** The progress that Harbor reports for an execution. */
     CompletableFuture<SyncProgress> progress(long execution) {
         return call(client("look at replication execution " + execution), c -> new ReplicationApi(c)
                         .getExecution(execution))
                 .thenApply(HarborAnswers::progress);
     }
 
-    /** Status of the task that brings a repository; empty: there is no such task (yet). */
+    /** The status of the task that replicates a repository; empty if there is no such task yet. */
     CompletableFuture<Optional<String>> task(long execution, String repository) {
         return pages(
                         "list the tasks of replication execution " + execution,
@@ -107,7 +106,7 @@ public final class Harbor {
                 .thenApply(HarborAnswers::tags);
     }
 
-    /** What is known of a scan of an image; empty: it was never scanned. */
+    /** The scan summary of an image; empty if the image was never scanned. */
     CompletableFuture<Optional<Scan>> scan(String repository, String digest) {
         String[] at = project(repository);
         return call(client("look at the scan of " + repository + "@" + digest), c -> new ArtifactApi(c)
@@ -115,7 +114,7 @@ public final class Harbor {
                 .thenApply(HarborAnswers::scan);
     }
 
-    /** Begins a scan; one that is under way already is as good. */
+    /** Starts a scan. Also succeeds if a scan is already in progress. */
     CompletableFuture<Void> beginScan(String repository, String digest) {
         String[] at = project(repository);
         CompletableFuture<Void> begun = call(client("scan " + repository + "@" + digest), c -> new ArtifactApi(c)
@@ -124,9 +123,9 @@ public final class Harbor {
     }
 
     /**
-     * Reads what has no type in Harbor's own description of its API, such as reports of scanners.
+     * Reads a resource that has no type in Harbor's OpenAPI description, such as a scanner report.
      *
-     * @param path below {@code /api/v2.0/}
+     * @param path relative to {@code /api/v2.0/}
      */
     CompletableFuture<JsonNode> read(String doing, String path) {
         HttpRequest.Builder request =
@@ -135,7 +134,10 @@ public final class Harbor {
         return caller.send(doing, request.build()).thenApply(HttpAnswer::json);
     }
 
-    /** Harbor wants the slashes of a repository encoded twice; the generated client does so once. */
+    /**
+     * Harbor requires the slashes in a repository name to be encoded twice; the generated client encodes them only
+     * once.
+     */
     private static String[] project(String repository) {
         int slash = repository.indexOf('/');
         return new String[] {
@@ -168,7 +170,7 @@ public final class Harbor {
         };
     }
 
-    /** What the generated client says about an answer it cannot read becomes our kind of error. */
+    /** Converts the generated client's exception for an unreadable response to an {@link HttpFailure}. */
     private <T> CompletableFuture<T> call(ApiClient client, Call<T> call) {
         CompletableFuture<T> answer;
         try {

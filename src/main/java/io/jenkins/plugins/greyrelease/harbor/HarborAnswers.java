@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the generated client read, as values; any part may be missing. */
+/** Converts the models of the generated client to plain values. Any field of a model may be null. */
 final class HarborAnswers {
     private static final Pattern LAST_NUMBER = Pattern.compile(".*/(\\d{1,18})/?");
 
@@ -42,7 +42,7 @@ final class HarborAnswers {
         return new Filter(text(read.getType()), pattern, "excludes".equals(read.getDecoration()));
     }
 
-    /** The Harbor itself has no address that others would know. */
+    /** Returns empty for the local Harbor (id 0), whose URL is not one that other systems use. */
     private static Optional<String> end(ReplicationEnd read) {
         return Optional.ofNullable(read).filter(end -> number(end.getId()) != 0).map(end -> text(end.getUrl()));
     }
@@ -52,7 +52,7 @@ final class HarborAnswers {
         return new SyncProgress(text(read.getStatus()), text(read.getStatusText()), ended, count(read.getTotal()));
     }
 
-    /** Tasks name what they bring {@code shop/cart [2 item(s) in total]}. */
+    /** Tasks name their resource like {@code shop/cart [2 item(s) in total]}. */
     static Optional<String> task(List<ReplicationTask> read, String repository) {
         return read.stream()
                 .filter(task -> text(task.getSrcResource())
@@ -68,7 +68,10 @@ final class HarborAnswers {
                 .toList();
     }
 
-    /** Several scanners or formats give several reports: one that is not done, else the worst. */
+    /**
+     * There is one report for each scanner or format. Returns an unfinished report if there is one, otherwise the
+     * worst.
+     */
     static Optional<Scan> scan(Artifact read) {
         Map<String, ScanReport> reports =
                 Optional.ofNullable(read.getScanOverview()).orElse(Map.of());
@@ -78,7 +81,7 @@ final class HarborAnswers {
                         .reduce((a, b) -> a.done() && (!b.done() || worse(b, a)) ? b : a);
     }
 
-    /** A severity that nobody knows may be worse than any but the worst. */
+    /** An unknown severity ranks above every severity except critical. */
     private static boolean worse(Scan one, Scan other) {
         int difference = known(one).compareTo(known(other));
         return difference == 0 ? one.unknown() && !other.unknown() : difference > 0;
@@ -97,7 +100,11 @@ final class HarborAnswers {
         return new Scan(text(read.getScanStatus()), percent, Severity.of(text(read.getSeverity())), counts);
     }
 
-    /** @throws HttpFailure if there is none */
+    /**
+     * Reads the execution id from the Location header.
+     *
+     * @throws HttpFailure if the header has no id
+     */
     static long number(Map<String, List<String>> headers, String system) {
         String location = headers.entrySet().stream()
                 .filter(header -> header.getKey().equalsIgnoreCase("Location"))
@@ -118,7 +125,7 @@ final class HarborAnswers {
     }
 
     static HttpFailure unreadable(String system) {
-        // without the parser's own exception, which quotes the answer
+        // Omit the parser's exception, because it quotes the response.
         return HttpFailure.unexpected(
                 system,
                 "read what Harbor answered",

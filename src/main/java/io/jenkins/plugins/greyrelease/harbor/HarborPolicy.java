@@ -12,14 +12,11 @@ import java.util.regex.PatternSyntaxException;
 /**
  * A replication policy. Immutable.
  *
- * @param id Harbor's number of it
- * @param name shown to people
- * @param enabled whether it can be started
- * @param from address of the registry it takes from; empty: the Harbor that has the policy
- * @param to address of the registry it brings to; empty: the Harbor that has the policy
- * @param namespace what stands for the path there; empty: the same path
- * @param replaced how many parts of the path it stands for; -1: all but the last
- * @param filters what it brings; none: everything
+ * @param from the URL of the source registry; empty for the Harbor that owns the policy
+ * @param to the URL of the destination registry; empty for the Harbor that owns the policy
+ * @param namespace replaces the start of the repository path at the destination; empty to keep the path
+ * @param replaced the number of path segments that the namespace replaces; -1 for all but the last
+ * @param filters select what is replicated; if empty, everything is
  */
 public record HarborPolicy(
         long id,
@@ -32,15 +29,15 @@ public record HarborPolicy(
         List<Filter> filters) {
 
     /**
-     * One filter.
+     * A filter of a policy.
      *
      * @param type {@code name}, {@code tag}, {@code label} or {@code resource}
-     * @param pattern with {@code *}, {@code **}, {@code ?} and {@code {a,b}}
-     * @param excludes whether it leaves out what matches
+     * @param pattern a glob with {@code *}, {@code **}, {@code ?} and {@code {a,b}}
+     * @param excludes whether matches are excluded instead of included
      */
     public record Filter(String type, String pattern, boolean excludes) {
 
-        /** Whether something passes; a pattern that cannot be read lets nothing pass. */
+        /** Whether the text passes the filter. Nothing passes an invalid pattern. */
         boolean passes(String text) {
             try {
                 boolean matches = FileSystems.getDefault()
@@ -57,22 +54,22 @@ public record HarborPolicy(
         filters = List.copyOf(filters);
     }
 
-    /** Whether it brings images to this address. */
+    /** Whether the policy replicates to this URL. */
     boolean goesTo(String url) {
         return to.filter(end -> same(end, url)).isPresent();
     }
 
-    /** Whether it brings images from this address. */
+    /** Whether the policy replicates from this URL. */
     boolean comesFrom(String url) {
         return from.filter(end -> same(end, url)).isPresent();
     }
 
     /**
-     * Whether it would bring an image to the same path on the other side. What it filters by labels cannot be told from
-     * here, so such a policy never counts.
+     * Whether the policy would replicate an image to the same path at the destination. Label filters cannot be
+     * evaluated here, so a policy that has one never matches.
      *
-     * @param repository with its project
-     * @param tags of the image; none: it has none, and Harbor asks a pattern for tags of the empty text
+     * @param repository including its project
+     * @param tags the tags of the image; for an untagged image, Harbor matches tag patterns against the empty string
      */
     boolean brings(String repository, List<String> tags) {
         return enabled
@@ -92,9 +89,9 @@ public record HarborPolicy(
     }
 
     /**
-     * Where a repository goes.
+     * The path of a repository at the destination.
      *
-     * <p>Example: {@code team/shop/cart} with namespace {@code prod} and 1 part replaced goes to
+     * <p>Example: {@code team/shop/cart} with namespace {@code prod} and 1 segment replaced becomes
      * {@code prod/shop/cart}.
      */
     String target(String repository) {
@@ -110,7 +107,7 @@ public record HarborPolicy(
         return address(one).equals(address(other));
     }
 
-    /** Scheme, host and port, whatever way they are written. */
+    /** Normalizes a URL to scheme, host and port. */
     private static String address(String url) {
         try {
             URI uri = URI.create(url.strip());

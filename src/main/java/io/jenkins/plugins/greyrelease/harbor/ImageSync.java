@@ -17,9 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Brings one image to several registries over the links of a plan, and proves at each that it is there.
+ * Syncs one image to several registries along the links of a plan, and verifies it at each destination.
  *
- * <p>Threads: {@link #run} is called once, on the scheduler; the others from any thread.
+ * <p>Threads: {@link #run} is called once, on the scheduler; the other methods are thread-safe.
  */
 public final class ImageSync {
     private static final int PARALLEL = 4;
@@ -34,10 +34,10 @@ public final class ImageSync {
     private String stoppedBy;
 
     /**
-     * What it needs from its caller.
+     * The dependencies that the caller provides.
      *
-     * @param log a line for people
-     * @param ids the source of randomness for waits
+     * @param log receives human-readable lines
+     * @param ids the source of randomness for backoff jitter
      */
     public record Surroundings(Scheduler scheduler, Ids ids, Consumer<String> log) {}
 
@@ -49,7 +49,7 @@ public final class ImageSync {
         this.around = around;
     }
 
-    /** Does it. A destination that fails holds up only those behind it. Never fails itself. */
+    /** Runs the sync. A failed destination blocks only the destinations that copy from it. The future never fails. */
     public CompletableFuture<List<CopyOutcome<SyncedImage>>> run() {
         deadline = around.scheduler().elapsed().plus(request.limit());
         plan.links().forEach(link -> around.log()
@@ -78,7 +78,7 @@ public final class ImageSync {
         });
     }
 
-    /** Why nothing more is done. */
+    /** The reason to stop; empty while the sync may continue. */
     private synchronized Optional<String> halted() {
         if (stoppedBy != null) {
             return Optional.of("stopped by " + stoppedBy);
@@ -91,16 +91,16 @@ public final class ImageSync {
     }
 
     /**
-     * Begins nothing new; what is under way ends at its next piece.
+     * Starts no new transfers; transfers in progress end at their next chunk.
      *
-     * @param by who or what stops it, in words
+     * @param by a description of the user or event that stops the sync
      */
     public synchronized void stop(String by) {
         stoppedBy = by;
         deliveries.forEach(LinkSync::halt);
     }
 
-    /** What it does now, in words. */
+    /** A human-readable description of the current activity. */
     public synchronized String status() {
         return busy.isEmpty()
                 ? "about to bring " + request.image()

@@ -15,10 +15,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Brings one image over one link and proves that it is there. Whatever is said on the way, what counts is what the
- * destination answers at the end. Done twice it costs no bytes the second time.
+ * Syncs one image over one link and verifies that it has arrived. Only the final check of the destination decides
+ * success, regardless of the status reported during the transfer. Repeating a sync transfers no data.
  *
- * <p>Threads: the scheduler's; nothing blocks.
+ * <p>Threads: runs on the scheduler and never blocks.
  */
 final class LinkSync {
     private static final int BLOBS_AT_ONCE = 3;
@@ -37,12 +37,12 @@ final class LinkSync {
     private volatile Runnable halt = () -> {};
 
     /**
-     * What all deliveries of an image share.
+     * The context that all transfers of an image share.
      *
-     * @param log a line for people
-     * @param ids the source of randomness for waits
+     * @param log receives human-readable lines
+     * @param ids the source of randomness for backoff jitter
      * @param deadline on the scheduler's monotonic clock
-     * @param halted why nothing more is to be done; empty: go on
+     * @param halted supplies the reason to stop; empty while the sync may continue
      */
     record Surroundings(
             Scheduler scheduler, Ids ids, Consumer<String> log, Duration deadline, Supplier<Optional<String>> halted) {
@@ -52,7 +52,7 @@ final class LinkSync {
         }
     }
 
-    /** What an image lacks, or where it is not allowed to be: no failure of a call. */
+    /** The image is incomplete or not allowed at the destination, as opposed to a failed request. */
     static final class UndeliveredException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -72,12 +72,12 @@ final class LinkSync {
         this.lastLine = begun;
     }
 
-    /** Begins nothing new. */
+    /** Starts no new work. */
     void halt() {
         halt.run();
     }
 
-    /** @return fails with words for people */
+    /** @return fails with a human-readable message */
     CompletableFuture<SyncedImage> run() {
         return inspection
                 .lacks()
@@ -99,7 +99,7 @@ final class LinkSync {
         return brought;
     }
 
-    /** @throws UndeliveredException if nothing new is to be begun */
+    /** @throws UndeliveredException if the sync was stopped or has timed out */
     private void goOn() {
         around.halted().get().ifPresent(why -> {
             throw new UndeliveredException(why);
@@ -128,7 +128,7 @@ final class LinkSync {
     }
 
     /**
-     * By what tags the source knows the image: policies may go by them. A source that does not say leaves it at none.
+     * The tags of the image at the source, because policies may filter by tag. Returns no tags if they cannot be read.
      */
     private CompletableFuture<List<String>> tags() {
         return !request.tags().isEmpty() || from.harbor().isEmpty()
@@ -165,7 +165,7 @@ final class LinkSync {
         return copy();
     }
 
-    /** What replication is waited for; the rest is looked at in the end. */
+    /** The condition that ends the wait for a replication. The full check follows afterwards. */
     private CompletableFuture<Boolean> isThere(TransferProbe arriving) {
         return inspection
                 .arrived()

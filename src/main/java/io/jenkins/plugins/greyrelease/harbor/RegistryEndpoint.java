@@ -4,11 +4,12 @@ import io.jenkins.plugins.greyrelease.image.Registry;
 import java.util.Optional;
 
 /**
- * A registry with the ways to it.
+ * A registry and its clients.
  *
- * @param name it is configured by, or its host if it is not
- * @param url its address, such as {@code https://harbor.example}
- * @param registry the distribution protocol
- * @param harbor Harbor's own API; empty: nobody may ask it there, or it is known to be none
+ * @param name the configured name, or the host if the registry is not configured
+ * @param url its URL, such as {@code https://harbor.example}
+ * @param registry the client for the distribution protocol
+ * @param harbor the client for Harbor's API; empty if that API may not be used, or the registry is known not to be a
+ *     Harbor
  */
 public record RegistryEndpoint(String name, String url, Registry registry, Optional<Harbor> harbor) {}

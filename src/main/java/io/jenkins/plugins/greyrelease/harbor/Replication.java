@@ -13,17 +13,17 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * One replication by Harbor, started and followed to its end. What Harbor says of it is told to people and otherwise
- * not believed: only whether the image is there counts, and that is asked of the destination each time.
+ * Starts one Harbor replication and polls it until it ends. Harbor's status is logged but not trusted: only the
+ * presence of the image counts, and each poll checks that at the destination.
  *
- * <p>Requests come every 1 to 15 seconds; no thread is held between them. Threads: the scheduler's; {@link #bring} is
+ * <p>Polls every 1 to 15 seconds and holds no thread in between. Threads: runs on the scheduler; {@link #bring} is
  * called once, {@link #stop} from any thread.
  */
 public final class Replication {
     private static final Duration SOONEST = Duration.ofSeconds(2);
     private static final Duration LATEST = Duration.ofSeconds(15);
 
-    /** After its end was said, this often more is looked whether the image is there. */
+    /** The number of further checks for the image after Harbor has reported the end of the execution. */
     private static final int LOOKS_AFTER_THE_END = 4;
 
     private final SyncRoute route;
@@ -38,29 +38,29 @@ public final class Replication {
     private int looksAfterTheEnd;
     private volatile boolean stopped;
 
-    /** How it ended. */
+    /** The outcome of a replication. */
     public sealed interface End {
         /**
-         * The image is there.
+         * The destination has the image.
          *
-         * @param note what Harbor said, if that does not go with it; empty otherwise
+         * @param note Harbor's status if it does not report success; empty otherwise
          */
         record Arrived(String note) implements End {}
 
         /**
-         * The image is not there.
+         * The destination does not have the image.
          *
-         * @param why what Harbor said, and what to do
+         * @param why Harbor's status, and what the user can do
          */
         record Missing(String why) implements End {}
     }
 
     /**
-     * @param route whose policy is started
-     * @param repository with its project
-     * @param there asks the destination whether it has the image
-     * @param log a line for people
-     * @param ids the source of randomness for waits
+     * @param route has the policy to start
+     * @param repository including its project
+     * @param there checks whether the destination has the image
+     * @param log receives human-readable lines
+     * @param ids the source of randomness for backoff jitter
      */
     public Replication(
             SyncRoute route,
@@ -77,10 +77,10 @@ public final class Replication {
     }
 
     /**
-     * Starts the policy and follows it.
+     * Starts the policy and polls its execution.
      *
-     * @param limit how long at most
-     * @return fails only through a defect
+     * @param limit the timeout
+     * @return fails only because of a bug
      */
     public CompletableFuture<End> bring(Duration limit) {
         deadline = scheduler.elapsed().plus(limit);
@@ -100,7 +100,7 @@ public final class Replication {
         });
     }
 
-    /** Asks no more; the execution goes on in Harbor, since it may bring other people's images too. */
+    /** Stops polling. The execution continues in Harbor, because it may also replicate other users' images. */
     public void stop() {
         stopped = true;
     }
@@ -124,13 +124,13 @@ public final class Replication {
     }
 
     /**
-     * What an execution says.
+     * The state that Harbor reports for an execution.
      *
-     * @param skipped whether it did nothing, since another one of the policy is under way
+     * @param skipped whether it did nothing, because another execution of the policy is in progress
      */
     private record Said(boolean skipped, boolean ended) {}
 
-    /** The execution that was under way may have brought the image, or have begun before it was there. */
+    /** The other execution may have replicated the image, or may have started before the image was pushed. */
     private void startAgain(long skipped) {
         unlessThere(skipped, failure -> {
             if (stopped || scheduler.elapsed().compareTo(deadline) >= 0) {
@@ -166,7 +166,7 @@ public final class Replication {
                 });
     }
 
-    /** Where the execution goes on with other repositories, the task of this one may have ended. */
+    /** The task for this repository may have ended while the execution continues with other repositories. */
     private boolean ended(SyncProgress progress, Optional<String> task) {
         tell("execution says " + progress);
         boolean over = task.filter(is ->
@@ -204,7 +204,7 @@ public final class Replication {
         });
     }
 
-    /** What the execution says now is told only if it is anything but that it succeeded. */
+    /** Includes the execution's current status in the result only if it is not a success. */
     private void arrived(long execution) {
         route.keeper().progress(execution).whenComplete((progress, failure) -> {
             String says = failure == null ? "its execution says " + progress : Causes.words(failure);
@@ -219,7 +219,7 @@ public final class Replication {
         end.complete(new End.Missing(by + " did not bring it: " + (said.isEmpty() ? "" : said + "; ") + why));
     }
 
-    /** Says what is new. */
+    /** Logs a message unless it repeats the previous message. */
     private void tell(String what) {
         if (!what.equals(said)) {
             said = what;

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What Harbor says of a scan for vulnerabilities.
+ * Harbor's summary of a vulnerability scan.
  *
  * @param status {@code Pending}, {@code Scheduled}, {@code Running}, {@code Success}, {@code Error}, {@code Stopped}
- * @param percent how many of the images of a list were scanned with success: Harbor says {@code Success} as soon as one
- *     was
- * @param severity the worst that was found and whose severity is known; empty: Harbor does not say
- * @param counts how many of each severity, by Harbor's words
+ * @param percent the percentage of the images of an index that were scanned successfully; Harbor reports
+ *     {@code Success} as soon as one of them was
+ * @param severity the highest known severity that was found; empty if Harbor does not report it
+ * @param counts the number of vulnerabilities, by Harbor's name for the severity
  */
 public record Scan(String status, int percent, Optional<Severity> severity, Map<String, Integer> counts) {
     public Scan {
@@ -26,14 +26,12 @@ public record Scan(String status, int percent, Optional<Severity> severity, Map<
         return status.equals("Success") && percent >= 100;
     }
 
-    /** Whether images of a list are still to be scanned, while others are done. */
+    /** Whether only some of the images of an index have been scanned. */
     boolean partial() {
         return status.equals("Success") && percent < 100;
     }
 
-    /**
-     * Whether there are vulnerabilities of which nobody knows how bad they are. Harbor's own severity leaves them out.
-     */
+    /** Whether there are vulnerabilities of unknown severity. Harbor's overall severity ignores them. */
     boolean unknown() {
         return severity.isEmpty()
                 || counts.entrySet().stream()
@@ -41,7 +39,7 @@ public record Scan(String status, int percent, Optional<Severity> severity, Map<
                                 && Severity.of(each.getKey()).isEmpty());
     }
 
-    /** How it ended, for people. */
+    /** A human-readable description of the outcome. */
     String end() {
         return partial() ? "with " + percent + " % of the image's platforms" : status;
     }

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** What Harbor knows of the scan of one image beyond its summary. Thread-safe. */
+/** Reads the details of an image's scan that Harbor's summary omits. Thread-safe. */
 record ScanDetails(Harbor harbor, String repository, String digest) {
-    /** Whether one of the images of a list is being scanned, or waits for its turn: the summary does not say so. */
+    /** Whether the scan of any image of an index is running or queued. The summary does not show this. */
     CompletableFuture<Boolean> underWay() {
         return harbor.read("look at the platforms of " + shown(), artifact()).thenCompose(list -> {
             var scans = Json.elements(list.path("references"))
@@ -27,8 +27,8 @@ record ScanDetails(Harbor harbor, String repository, String digest) {
     }
 
     /**
-     * The scan without the vulnerabilities that the project allows. Harbor's policies leave them out, its summary does
-     * not.
+     * The scan without the vulnerabilities on the project's CVE allowlist. Harbor's policies ignore them, but its
+     * summary counts them.
      */
     CompletableFuture<Scan> withoutAllowed(Scan scan) {
         return allowed()
@@ -56,7 +56,7 @@ record ScanDetails(Harbor harbor, String repository, String digest) {
                 .thenApply(list -> names(list, now));
     }
 
-    /** Those that an allowlist names; none once it has expired. */
+    /** The CVE ids on an allowlist; empty if the allowlist has expired. */
     private static Set<String> names(JsonNode allowlist, Instant now) {
         long end = allowlist.path("expires_at").asLong(0);
         Set<String> names = new TreeSet<>();
@@ -80,7 +80,7 @@ record ScanDetails(Harbor harbor, String repository, String digest) {
             }
         }
         if (found == 0) {
-            // the list is not what the summary was made from, so it exempts nothing
+            // The report is empty, so it is not the source of the summary and cannot exempt anything.
             return scan;
         }
         Severity worst = counts.keySet().stream()

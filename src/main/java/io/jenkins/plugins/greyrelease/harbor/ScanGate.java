@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Waits for Harbor's scan of one image and judges what it found; begins one where there is none.
+ * Waits for Harbor's scan of one image and evaluates the findings. Starts a scan if there is none.
  *
- * <p>Requests come every 1 to 15 seconds; no thread is held between them. Threads: the scheduler's; {@link #check} is
+ * <p>Polls every 1 to 15 seconds and holds no thread in between. Threads: runs on the scheduler; {@link #check} is
  * called once, {@link #stop} from any thread.
  */
 public final class ScanGate {
     private static final Duration SOONEST = Duration.ofSeconds(2);
     private static final Duration LATEST = Duration.ofSeconds(15);
 
-    /** How often to start a failed scan again. */
+    /** The maximum number of scans to start. */
     private static final int SCANS = 2;
 
     private final Harbor harbor;
@@ -34,19 +34,22 @@ public final class ScanGate {
     private int begun;
     private volatile boolean stopped;
 
-    /** What came of it. */
+    /** The outcome of the gate. */
     public sealed interface Verdict {
-        /** Nothing worse than allowed; {@code found} in words. */
+        /** No finding exceeds the allowed severity; {@code found} describes the findings. */
         record Passed(String found) implements Verdict {}
 
-        /** Something worse than allowed, or nothing to rely on; {@code why} is a sentence. */
+        /**
+         * A finding exceeds the allowed severity, or there is no reliable result; {@code why} is a human-readable
+         * reason.
+         */
         record Refused(String why) implements Verdict {}
     }
 
     /**
-     * @param repository with its project
-     * @param worst what is still allowed
-     * @param ids the source of randomness for waits
+     * @param repository including its project
+     * @param worst the highest allowed severity
+     * @param ids the source of randomness for backoff jitter
      */
     public ScanGate(Harbor harbor, String repository, String digest, Severity worst, Ids ids) {
         this.harbor = harbor;
@@ -59,10 +62,10 @@ public final class ScanGate {
     }
 
     /**
-     * Waits and judges.
+     * Waits for the scan and evaluates it.
      *
-     * @param limit how long at most
-     * @return fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure} where Harbor cannot be asked
+     * @param limit the timeout
+     * @return fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure} if a request to Harbor fails
      */
     public CompletableFuture<Verdict> check(Duration limit) {
         deadline = scheduler.elapsed().plus(limit);
@@ -70,7 +73,7 @@ public final class ScanGate {
         return verdict;
     }
 
-    /** Asks no more. */
+    /** Stops polling. */
     public void stop() {
         stopped = true;
     }
@@ -92,7 +95,7 @@ public final class ScanGate {
         });
     }
 
-    /** Other images of the list are done: the rest waits for the scanner, or failed. */
+    /** Handles a partly scanned index: the scans of the remaining images are either queued or have failed. */
     private void finish(Optional<Scan> before) {
         Futures.onSuccess(details.underWay(), verdict, is -> {
             if (is) {
@@ -121,7 +124,7 @@ public final class ScanGate {
         verdict.complete(new Verdict.Refused(why));
     }
 
-    /** What is too bad at first is judged again without the vulnerabilities that the project allows. */
+    /** If the scan does not pass, evaluates it again without the vulnerabilities on the project's allowlist. */
     private void judge(Scan scan) {
         Verdict first = judged(scan);
         if (first instanceof Verdict.Passed) {

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How bad a vulnerability is, in Harbor's words, from harmless to worst. */
+/** Harbor's severity levels for vulnerabilities, in ascending order. */
 public enum Severity {
     NONE,
     NEGLIGIBLE,
@@ -13,14 +13,14 @@ public enum Severity {
     HIGH,
     CRITICAL;
 
-    /** Reads Harbor's word; empty for {@code Unknown} and others: nobody knows how bad that is. */
+    /** Parses Harbor's name for a severity; empty for {@code Unknown} and any unrecognized name. */
     static Optional<Severity> of(String word) {
         return Stream.of(values())
                 .filter(each -> each.name().equalsIgnoreCase(word))
                 .findFirst();
     }
 
-    /** As people write it: {@code high}. */
+    /** The lower-case name, such as {@code high}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

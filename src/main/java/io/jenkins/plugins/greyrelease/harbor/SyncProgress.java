@@ -1,23 +1,24 @@
 package io.jenkins.plugins.greyrelease.harbor;
 
 /**
- * How far an execution of a replication policy says it is. None of it is proof of anything.
+ * The progress that Harbor reports for an execution of a replication policy. It does not prove that an image has
+ * arrived.
  *
  * @param status {@code InProgress}, {@code Succeed}, {@code Failed} or {@code Stopped}
- * @param text why, if it says so
- * @param done tasks that have ended, well or not
- * @param total tasks
+ * @param text Harbor's explanation of the status, if any
+ * @param done the number of tasks that have ended, successfully or not
+ * @param total the number of tasks
  */
 public record SyncProgress(String status, String text, int done, int total) {
 
-    /** Whether it says that it has ended, well or not. */
+    /** Whether the execution has ended, successfully or not. */
     boolean ended() {
         return !status.equals("InProgress") && !status.isEmpty();
     }
 
     /**
-     * Whether it did nothing, since the policy lets only one execution run at a time, and another one did ({@code
-     * src/controller/replication/execution.go}).
+     * Whether the execution did nothing, because the policy allows only one at a time and another was running
+     * ({@code src/controller/replication/execution.go}).
      */
     boolean skipped() {
         return status.equals("Failed") && text.contains("active replication still in progress");

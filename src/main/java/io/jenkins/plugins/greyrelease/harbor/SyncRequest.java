@@ -6,15 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is to be at the destinations.
+ * The image that the destinations must have.
  *
- * @param repository with its project, the same everywhere
- * @param digest the image
- * @param tags that are to stand for it; none: by its digest alone
- * @param via how it gets there
- * @param limit how long all of it may take
- * @param worst the worst vulnerability that a scan at the destination may have found; empty: nobody asks
- * @param signed whether a signature has to be there too
+ * @param repository including its project; the same in all registries
+ * @param tags the tags that must point to the image; if empty, the image is synced by digest only
+ * @param via the transfer method
+ * @param limit the timeout for the whole sync
+ * @param worst the highest severity that a scan at the destination may find; empty to skip the scan
+ * @param signed whether the destinations must also have a signature
  */
 public record SyncRequest(
         String repository,
@@ -25,9 +24,9 @@ public record SyncRequest(
         Optional<Severity> worst,
         boolean signed) {
 
-    /** How an image gets to a registry. */
+    /** The method of transferring an image to a registry. */
     public enum Via {
-        /** By replication where a policy for it exists, else by a copy. */
+        /** By replication if a matching policy exists, otherwise by a copy. */
         AUTO,
         /** By a replication policy of Harbor. */
         REPLICATION,

@@ -8,27 +8,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * How Harbor itself would bring an image from one registry to another.
+ * A Harbor replication policy that transfers an image from one registry to another.
  *
- * @param keeper the Harbor that has the policy: the one that pushes, or the one that pulls
- * @param policy brings the image to the same path on the other side
+ * @param keeper the Harbor that owns the policy: the source for a push policy, the destination for a pull policy
+ * @param policy replicates the image to the same path at the destination
  */
 public record SyncRoute(Harbor keeper, HarborPolicy policy) {
 
     /**
-     * What came of looking for one.
+     * The result of a search for a route.
      *
-     * @param route the first policy that fits, of the source before the destination, in Harbor's order
-     * @param why if there is none: what was found instead, or why it cannot be told
+     * @param route the first matching policy in Harbor's order; the source is searched before the destination
+     * @param why if there is no route, the policies that were found instead, or why they could not be listed
      */
     public record Search(Optional<SyncRoute> route, String why) {}
 
     /**
-     * Looks for a policy.
+     * Searches for a matching policy.
      *
-     * @param repository with its project
-     * @param tags of the image
-     * @return never fails: a Harbor that cannot be asked, or is none, is a reason
+     * @param repository including its project
+     * @param tags the tags of the image
+     * @return a result with a reason, rather than a failure, if a registry cannot be queried or is not a Harbor
      */
     public static CompletableFuture<Search> find(
             RegistryEndpoint from, RegistryEndpoint to, String repository, List<String> tags) {

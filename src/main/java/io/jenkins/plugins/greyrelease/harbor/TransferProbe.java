@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * How much of an image has arrived that somebody else brings: Harbor does not say how many bytes a replication has
- * sent, but the destination says which blobs it has.
+ * Measures the progress of a replication. Harbor does not report how many bytes it has sent, so the probe checks which
+ * blobs the destination has.
  *
  * <p>Not thread-safe: one call at a time.
  */
@@ -34,7 +34,7 @@ final class TransferProbe {
         this.begun = scheduler.elapsed();
     }
 
-    /** Finds out what is missing at the destination before it is brought. */
+    /** Determines which blobs the destination lacks before the transfer starts. */
     static CompletableFuture<TransferProbe> of(
             Registry source, Registry there, SyncRequest request, Scheduler scheduler) {
         TransferProbe arriving = new TransferProbe(there, request.repository(), scheduler);
@@ -56,7 +56,7 @@ final class TransferProbe {
         });
     }
 
-    /** Asks the destination for what was missing the last time. */
+    /** Checks the destination for the blobs that were missing at the previous poll. */
     CompletableFuture<CopyProgress> look() {
         return Futures.inOrder(List.copyOf(missing.values()), this::look)
                 .thenApply(looked ->

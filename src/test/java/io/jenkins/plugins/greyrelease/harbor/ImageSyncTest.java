@@ -110,7 +110,9 @@ class ImageSyncTest {
         assertThat(how(run(byDigest))).startsWith("replicated");
     }
 
-    /** They are there, but nobody may pull them before the scan that is waited for here. */
+    /**
+     * The image exists at the destination, but cannot be pulled until the scan that the sync waits for has finished.
+     */
     @Test
     void bringsImagesToProjectsThatPreventThoseWithoutAScan() {
         two.gd9.as(KnownRegistries.preventing("shop")).scans().finds(two.image.digest(), "Low");

@@ -31,7 +31,10 @@ class ScanGateTest {
                 .isEqualTo(new Verdict.Refused("its scan found at worst high {High=1}, and allowed is at most medium"));
     }
 
-    /** Harbor says "None" of seven unknown ones, and "Low" of those with a low one (src/pkg/scan/vuln/severity.go). */
+    /**
+     * Harbor reports "None" for seven findings of unknown severity, and "Low" if there is also a low one
+     * (src/pkg/scan/vuln/severity.go).
+     */
     @Test
     void refusesWhatNobodyKnowsHowBadItIs() {
         two.test.scans().finds(two.image.digest(), Map.of("CVE-2026-1", "Unknown", "CVE-2026-2", "Low"));
@@ -44,7 +47,7 @@ class ScanGateTest {
                 .isEqualTo(new Verdict.Passed("scanned, at worst of unknown severity {Low=1, Unknown=1}"));
     }
 
-    /** Harbor says "Success" of a list as soon as one of its images is scanned (src/pkg/scan/vuln/util.go). */
+    /** Harbor reports "Success" for an index as soon as one of its images is scanned (src/pkg/scan/vuln/util.go). */
     @Test
     void waitsForTheScansOfAllPlatforms() {
         SampleImage list = SampleImage.index("list", List.of("amd64", "arm64"), 10);
@@ -72,7 +75,10 @@ class ScanGateTest {
                         "its scan ended with 50 % of the image's platforms, twice; see the log of the scan in Harbor"));
     }
 
-    /** Harbor's own policy leaves them out (src/server/middleware/vulnerable/vulnerable.go), its summary does not. */
+    /**
+     * Harbor's own policy ignores allowlisted CVEs (src/server/middleware/vulnerable/vulnerable.go), but its summary
+     * counts them.
+     */
     @Test
     void leavesOutWhatTheProjectAllows() {
         two.test

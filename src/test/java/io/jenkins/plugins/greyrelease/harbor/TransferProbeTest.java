@@ -18,7 +18,7 @@ class TransferProbeTest {
     void countsTheBlobsThatSomebodyElseBrings() {
         SampleImage whole = SampleImage.of("large", 1000, 2000, 4000);
         two.test.put(Two.REPOSITORY, "2.0", whole);
-        // of one seed, so with the same layers as far as they go
+        // The same seed gives the same leading layers.
         two.gd9.put(Two.REPOSITORY, "before", SampleImage.of("large", 1000));
         SyncRequest request = new SyncRequest(
                 Two.REPOSITORY,

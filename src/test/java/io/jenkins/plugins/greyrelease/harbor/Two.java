@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Two stand-in Harbors in virtual time, an image in the first one, and a client of each. */
+/** Two fake Harbors in virtual time, an image in the first, and a client for each. */
 final class Two {
     static final String REPOSITORY = "shop/web/cart";
     static final Ids IDS = "k"::repeat;
@@ -40,7 +40,7 @@ final class Two {
                 registry.name(), URI.create(registry.url()), () -> new ServiceLogin.Basic(name, secret), client);
     }
 
-    /** A registry with both ways to it. */
+    /** An endpoint with clients for both the distribution protocol and Harbor's API. */
     RegistryEndpoint site(StandInRegistry registry) {
         RetryingClient client = new RetryingClient(net.client("jenkins"), time, IDS, RetryPolicy.USUAL);
         Supplier<ServiceLogin> login = () -> new ServiceLogin.Basic("robot$r", "s3cret");
@@ -55,7 +55,7 @@ final class Two {
         return gd9.digest(REPOSITORY, image.digest()).isPresent();
     }
 
-    /** @throws java.util.concurrent.CompletionException as the future does */
+    /** @throws java.util.concurrent.CompletionException if the future fails */
     <T> T await(CompletableFuture<T> future) {
         if (!time.runUntil(future::isDone, time.elapsed().plus(Duration.ofHours(9)))) {
             throw new AssertionError("no answer comes");
