@@ -10,26 +10,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Freezes an autoscaler for the time in which a release moves the stable Deployment's replicas, and gives it back
- * exactly as it was. Each takes one write; what was before is kept in an annotation of the autoscaler itself, so that
- * any run that finds it can undo the freeze.
+ * Freezes an autoscaler while a release changes the stable Deployment's replicas, and restores it exactly afterwards.
+ * Each operation takes one write. The original values are kept in an annotation on the autoscaler, so that any run can
+ * undo the freeze.
  *
- * <p>All functions are pure; nothing is changed in the objects handed in.
+ * <p>All functions are pure and do not modify their arguments.
  */
 public final class AutoscalerFreeze {
 
-    /** The annotation that holds the originals and says which release froze the autoscaler. */
+    /** The annotation that holds the original values and the id of the release that froze the autoscaler. */
     public static final String ORIGINALS = "grey-release/autoscaler-originals";
 
     private AutoscalerFreeze() {}
 
     /**
-     * The write that freezes an HPA: {@code minReplicas: 1} and {@code selectPolicy: Disabled} both ways, so that it
-     * neither follows the load nor sets a shrinking Deployment back to its minimum. A ScaledObject is paused instead,
-     * with KEDA's own annotation.
+     * The write that freezes an HPA: {@code minReplicas: 1} and {@code selectPolicy: Disabled} in both directions, so
+     * that it neither follows the load nor scales a shrinking Deployment back up to its minimum. A ScaledObject is
+     * paused with KEDA's own annotation instead.
      *
-     * @param release id of the release
-     * @return Nothing if this release holds it already; Refuse if another one does
+     * @param release the id of the release
+     * @return Nothing if this release has already frozen the autoscaler; Refuse if another release has
      */
     public static FreezeWrite freeze(HasMetadata autoscaler, String release) {
         FreezeState state = state(autoscaler);
@@ -42,11 +42,11 @@ public final class AutoscalerFreeze {
     }
 
     /**
-     * The write that gives an autoscaler back: every field that still is as the freeze left it becomes what it was
-     * (absent again, if it was absent), and the annotation goes. Fields that somebody changed meanwhile stay as they
-     * are and are listed.
+     * The write that restores an autoscaler and removes the annotation. Every field that still has its frozen value
+     * gets its original value back, or is removed if it was absent. Fields that another client has changed since the
+     * freeze are kept and listed.
      *
-     * @return Nothing if it is not frozen; Refuse if the annotation cannot be read
+     * @return Nothing if the autoscaler is not frozen; Refuse if the annotation cannot be parsed
      */
     public static FreezeWrite thaw(HasMetadata autoscaler) {
         try {
@@ -71,7 +71,7 @@ public final class AutoscalerFreeze {
         }
     }
 
-    /** What is seen on an autoscaler, somebody else's changes since the freeze included. */
+    /** The freeze state of an autoscaler, including changes by other clients since the freeze. */
     public static FreezeState state(HasMetadata autoscaler) {
         try {
             Optional<FreezeAnnotation> originals = FreezeAnnotation.on(autoscaler);
@@ -107,7 +107,10 @@ public final class AutoscalerFreeze {
                 + object.getMetadata().getName();
     }
 
-    /** {@code body} with the annotations to set (null to remove) and the resourceVersion of {@code object} added. */
+    /**
+     * Builds a merge patch from {@code body}, the annotations to set (empty to remove), and the resourceVersion of
+     * {@code object}.
+     */
     static Patch guarded(HasMetadata object, ObjectNode body, Map<String, Optional<String>> annotations) {
         ObjectNode metadata = body.putObject("metadata");
         if (object.getMetadata().getResourceVersion() != null) {

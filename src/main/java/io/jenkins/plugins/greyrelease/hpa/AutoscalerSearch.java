@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which autoscalers point at a workload, and whether a release can work with them. */
+/** Finds the autoscalers that target a workload, and checks whether a release can work with them. */
 final class AutoscalerSearch {
     /** VPA modes that do not restart running pods. */
     private static final Set<String> HARMLESS = Set.of("Off", "Initial");
@@ -63,7 +63,7 @@ final class AutoscalerSearch {
                 && workload.getMetadata().getName().equals(target.getName());
     }
 
-    /** KEDA lets kind and apiVersion be absent: then it means a Deployment. */
+    /** KEDA allows kind and apiVersion to be absent; the default is a Deployment. */
     private static boolean pointsAt(JsonNode target, HasMetadata scaler, HasMetadata workload) {
         return sameNamespace(scaler, workload)
                 && workload.getKind().equals(target.path("kind").asText("Deployment"))

@@ -6,13 +6,13 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.jenkins.plugins.greyrelease.kube.Kind;
 import java.util.List;
 
-/** What scales an app's workload. */
+/** The autoscalers that target an app's workload. */
 public sealed interface Autoscalers {
 
-    /** Nothing does. */
+    /** The workload has no autoscaler. */
     record None() implements Autoscalers {}
 
-    /** A release cannot be sure of this one; every reason in words for a person. */
+    /** A release cannot safely work with these autoscalers; the reasons are human-readable. */
     record Conflict(List<String> reasons) implements Autoscalers {
         public Conflict {
             reasons = List.copyOf(reasons);
@@ -32,28 +32,27 @@ public sealed interface Autoscalers {
         /** The object to patch. */
         HasMetadata object();
 
-        /** Fewest replicas it allows when nothing is frozen. */
+        /** The minimum replicas when the autoscaler is not frozen. */
         int min();
 
-        /** Most replicas it allows: stable and canary together stay within this. */
+        /** The maximum replicas. Stable and canary pods together stay within this limit. */
         int max();
 
-        /** Whether a release holds it. */
+        /** Whether a release has frozen the autoscaler. */
         default FreezeState state() {
             return AutoscalerFreeze.state(object());
         }
 
-        /** {@link AutoscalerFreeze#freeze}. */
+        /** See {@link AutoscalerFreeze#freeze}. */
         default FreezeWrite freeze(String release) {
             return AutoscalerFreeze.freeze(object(), release);
         }
 
-        /** {@link AutoscalerFreeze#thaw}. */
+        /** See {@link AutoscalerFreeze#thaw}. */
         default FreezeWrite thaw() {
             return AutoscalerFreeze.thaw(object());
         }
 
-        /** Its name. */
         default String name() {
             return object().getMetadata().getName();
         }
@@ -96,11 +95,11 @@ public sealed interface Autoscalers {
     }
 
     /**
-     * Finds what scales {@code workload} among the autoscalers of its namespace.
+     * Finds the autoscalers of {@code workload} among those in its namespace.
      *
      * @param hpas all HPAs of the namespace
-     * @param scaledObjects all ScaledObjects of the namespace; empty where KEDA is not installed
-     * @param vpas all VerticalPodAutoscalers of the namespace; empty where they are not installed
+     * @param scaledObjects all ScaledObjects of the namespace; empty if KEDA is not installed
+     * @param vpas all VerticalPodAutoscalers of the namespace; empty if VPA is not installed
      */
     static Autoscalers of(
             List<HorizontalPodAutoscaler> hpas,

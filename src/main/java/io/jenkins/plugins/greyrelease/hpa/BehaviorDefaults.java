@@ -9,20 +9,20 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBeh
 import java.util.List;
 
 /**
- * What the API server fills into a {@code behavior} that is there but incomplete ({@code pkg/apis/autoscaling/v2/
- * defaults.go}). A behavior that is absent stays absent.
+ * The defaults that the API server applies to an incomplete {@code behavior}
+ * ({@code pkg/apis/autoscaling/v2/defaults.go}). An absent behavior stays absent.
  */
 public final class BehaviorDefaults {
     private BehaviorDefaults() {}
 
     /**
-     * The behavior with every default in it, as the server stores it.
+     * The behavior with all defaults applied, as the server stores it.
      *
      * <p>Example: {@code {scaleDown: {selectPolicy: Disabled}}} becomes scaleUp {@code {stabilizationWindowSeconds: 0,
      * selectPolicy: Max, policies: [Pods 4 in 15 s, Percent 100 in 15 s]}} and scaleDown {@code {selectPolicy:
      * Disabled, policies: [Percent 100 in 15 s]}}, whose window is left to the controller (5 minutes).
      *
-     * @param behavior null gives null
+     * @return null if the behavior is null
      */
     public static @CheckForNull HorizontalPodAutoscalerBehavior fill(
             @CheckForNull HorizontalPodAutoscalerBehavior behavior) {

@@ -10,11 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the annotation on a frozen autoscaler says: who froze it, how the changed fields were, and a fingerprint of the
- * fields that were not changed.
+ * The content of the annotation on a frozen autoscaler.
  *
- * @param release id of the release that froze it
- * @param before the fields as they were; a member that is missing was absent
+ * @param release the id of the release that froze the autoscaler
+ * @param before the original values of the changed fields; a missing member means that the field was absent
  * @param rest {@link JsonMergePatch#fingerprint} of the other fields of the spec
  */
 record FreezeAnnotation(String release, ObjectNode before, String rest) {
@@ -48,7 +47,7 @@ record FreezeAnnotation(String release, ObjectNode before, String rest) {
         return tree.toString();
     }
 
-    /** The annotation's text is JSON, but not ours. */
+    /** The annotation is valid JSON, but lacks a required member. */
     private static final class MissingMember extends JsonProcessingException {
         private static final long serialVersionUID = 1L;
 

@@ -2,19 +2,19 @@ package io.jenkins.plugins.greyrelease.hpa;
 
 import java.util.List;
 
-/** What is seen on an autoscaler: whether a release holds it frozen, and whether somebody changed it since. */
+/** Whether a release has frozen an autoscaler, and whether another client has changed it since. */
 public sealed interface FreezeState {
 
-    /** No release holds it. */
+    /** The autoscaler is not frozen. */
     record Free() implements FreezeState {}
 
-    /** Held by {@code release}, just as it was frozen. */
+    /** Frozen by {@code release}, and unchanged since. */
     record Frozen(String release) implements FreezeState {}
 
     /**
-     * Held by {@code release}, but changed by somebody else since.
+     * Frozen by {@code release}, but changed by another client since.
      *
-     * @param changes what differs, each in words for a person
+     * @param changes a human-readable description of each change
      */
     record Edited(String release, List<String> changes) implements FreezeState {
         public Edited {
@@ -22,6 +22,6 @@ public sealed interface FreezeState {
         }
     }
 
-    /** The annotation with the originals is there but cannot be read; {@code reason} says why. */
+    /** The annotation with the original values exists but cannot be parsed. */
     record Unreadable(String reason) implements FreezeState {}
 }

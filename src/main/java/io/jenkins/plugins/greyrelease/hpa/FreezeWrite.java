@@ -3,14 +3,15 @@ package io.jenkins.plugins.greyrelease.hpa;
 import io.jenkins.plugins.greyrelease.kube.Patch;
 import java.util.List;
 
-/** What to do to an autoscaler to have it frozen or thawed. */
+/** The action that freezes or thaws an autoscaler. */
 public sealed interface FreezeWrite {
 
     /**
-     * One write does it.
+     * Apply a single patch.
      *
-     * @param patch a merge patch that carries the resourceVersion it was decided on: CONFLICT means look again
-     * @param kept somebody else's changes that the write leaves alone, in words for a person; empty if there are none
+     * @param patch a merge patch with the resourceVersion that was read; on CONFLICT, read the autoscaler again
+     * @param kept human-readable descriptions of other clients' changes that the patch preserves; empty if there are
+     *     none
      */
     record Write(Patch patch, List<String> kept) implements FreezeWrite {
         public Write {
@@ -18,9 +19,9 @@ public sealed interface FreezeWrite {
         }
     }
 
-    /** It is so already. */
+    /** The autoscaler is already in the requested state. */
     record Nothing() implements FreezeWrite {}
 
-    /** It must not be done; {@code reason} says why and what a person can do. */
+    /** The operation is not allowed; {@code reason} explains why and what the user can do. */
     record Refuse(String reason) implements FreezeWrite {}
 }

@@ -20,14 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What there is in one cluster around an app that {@code hpaPolicy} is to scale, and whether it can.
+ * The objects in one cluster that determine whether {@code hpaPolicy} can scale an app.
  *
- * @param deployment the app
- * @param pods under its selector
- * @param hpas all of the namespace
- * @param scaledObjects all of the namespace; empty where KEDA is not installed
- * @param vpas all of the namespace; empty where they are not installed
- * @param quotas all of the namespace
+ * @param pods the pods that match the Deployment's selector
+ * @param hpas all HPAs of the namespace
+ * @param scaledObjects all ScaledObjects of the namespace; empty if KEDA is not installed
+ * @param vpas all VerticalPodAutoscalers of the namespace; empty if VPA is not installed
+ * @param quotas all ResourceQuotas of the namespace
  */
 public record HpaContext(
         Deployment deployment,
@@ -36,7 +35,7 @@ public record HpaContext(
         List<GenericKubernetesResource> scaledObjects,
         List<GenericKubernetesResource> vpas,
         List<ResourceQuota> quotas) {
-    /** On a Deployment: the id of the release that is under way. */
+    /** The Deployment label that holds the id of the release in progress. */
     public static final String RELEASE = "grey-release/release";
 
     public HpaContext {
@@ -47,23 +46,23 @@ public record HpaContext(
         quotas = List.copyOf(quotas);
     }
 
-    /** What scales the app now. */
+    /** The app's current autoscalers. */
     public Autoscalers autoscalers() {
         return Autoscalers.of(hpas, scaledObjects, vpas, deployment);
     }
 
-    /** The HPA that scales the app, where it is the only thing that does. */
+    /** The HPA that scales the app, if it is the only autoscaler. */
     public Optional<HorizontalPodAutoscaler> present() {
         return autoscalers() instanceof Autoscalers.Hpa hpa ? Optional.of(hpa.object()) : Optional.empty();
     }
 
-    /** The release of the app that is under way, by its id. */
+    /** The id of the app's release in progress, if any. */
     public Optional<String> release() {
         Map<String, String> labels = deployment.getMetadata().getLabels();
         return Optional.ofNullable(labels == null ? null : labels.get(RELEASE));
     }
 
-    /** Every reason why the policy cannot be had here, each with what to do; none if it can. */
+    /** All reasons why the policy cannot be applied in this cluster, each with a remedy; empty if it can be applied. */
     public List<String> conflicts(HpaPolicy policy) {
         Set<String> found = new LinkedHashSet<>();
         release()
@@ -111,7 +110,10 @@ public record HpaContext(
         }
     }
 
-    /** A percentage is of what every container requests; looked for on the pods, where defaults have been filled in. */
+    /**
+     * A utilization target needs a resource request in every container. Check the pods if there are any, because they
+     * have the defaults applied.
+     */
     private Optional<String> missingRequest(MetricSpec metric) {
         if (metric.getResource() == null || metric.getResource().getTarget().getAverageUtilization() == null) {
             return Optional.empty();
@@ -157,14 +159,14 @@ public record HpaContext(
         }
     }
 
-    /** How many pods the app is to have now. */
+    /** The current desired replicas of the app. */
     public int running() {
         return Objects.requireNonNullElse(deployment.getSpec().getReplicas(), 1);
     }
 
     /**
-     * That writing the policy would take pods away at once; empty if it would not. Pods above the maximum of the
-     * autoscaler that is there go whatever is written.
+     * An error message if applying the policy would remove pods immediately; otherwise empty. Pods above the maximum of
+     * the existing autoscaler do not count, because they are removed in any case.
      */
     public Optional<String> shrinks(HpaPolicy policy) {
         int max = policy.rules().max();
@@ -182,7 +184,7 @@ public record HpaContext(
                 + (running() - max) + " of them away within seconds, whatever the load";
     }
 
-    /** What will be in the way later, though not now: words for the log. */
+    /** Warnings for the log about problems that do not block the policy but will occur later. */
     public List<String> remarks(HpaPolicy policy) {
         int now = running();
         int more = policy.rules().max() - now;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** How an HPA is frozen. The fields that the freeze changes are {@code minReplicas} and {@code behavior}. */
+/** Freezes and thaws an HPA. The freeze changes {@code minReplicas} and {@code behavior}. */
 final class HpaFreeze {
     private static final String MIN = "minReplicas";
     private static final String BEHAVIOR = "behavior";
@@ -24,12 +24,15 @@ final class HpaFreeze {
     private static final String DOWN = "scaleDown";
     private static final String SELECT = "selectPolicy";
     private static final String DISABLED = "Disabled";
-    /** Not 0: with 1, a Deployment at 0 counts as "autoscaling disabled" and is left there. */
+    /**
+     * Must not be 0: with a minimum of 1, the HPA treats a Deployment at 0 replicas as "autoscaling disabled" and does
+     * not scale it.
+     */
     private static final int FROZEN_MIN = 1;
 
     private HpaFreeze() {}
 
-    /** The minimum that its owner wants: of the originals, while it is frozen; 1 if absent. */
+    /** The minimum that the owner set, taken from the original values while the HPA is frozen; 1 if absent. */
     static int min(HorizontalPodAutoscaler hpa) {
         Integer now = hpa.getSpec().getMinReplicas();
         int live = now == null ? 1 : now;
@@ -41,7 +44,7 @@ final class HpaFreeze {
                     .map(each -> each.before().path(MIN).asInt(1))
                     .orElse(live);
         } catch (JsonProcessingException e) {
-            return live; // state() reports the unreadable annotation; the live field is the best there is
+            return live; // state() reports the unreadable annotation
         }
     }
 
@@ -118,7 +121,7 @@ final class HpaFreeze {
         return Objects.equals(hpa.getSpec().getMinReplicas(), FROZEN_MIN);
     }
 
-    /** Compared with all defaults filled in, for the server fills them into what the freeze wrote. */
+    /** Compares with all defaults applied, because the server applies them to the behavior that the freeze wrote. */
     private static boolean behaviorAsFrozen(HorizontalPodAutoscaler hpa, FreezeAnnotation originals)
             throws JsonProcessingException {
         HorizontalPodAutoscalerBehavior before =
@@ -138,7 +141,7 @@ final class HpaFreeze {
                 .build();
     }
 
-    /** Somebody's own behavior stays, but a switch that is still off becomes what it was. */
+    /** Keeps a behavior that another client has set, but restores each selectPolicy that is still Disabled. */
     private static JsonNode withoutOurSwitches(HorizontalPodAutoscalerBehavior behavior, FreezeAnnotation originals) {
         ObjectNode result = (ObjectNode) JsonMergePatch.tree(behavior);
         for (String direction : List.of(UP, DOWN)) {

@@ -19,30 +19,28 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What {@code hpaPolicy} wants of a cluster: the autoscaler of one app.
+ * The autoscaler that {@code hpaPolicy} configures for one app.
  *
- * <p>The rules of {@code Scaling} as well as an HPA can have them. {@code upCooldown}: within it at most twice the
- * pods, or 4 more; {@code panic}: beyond that still as many percent more in each 15 seconds as it is over 1 (an HPA
- * cannot tell a flood by itself, but a flood is the only thing that wants more than twice the pods);
- * {@code downCooldown}: the highest number wanted within it holds; {@code tolerance}: both ways, where the cluster's
- * version knows it.
+ * <p>It approximates the rules of {@code Scaling} with an HPA. Within {@code upCooldown}, the pods at most double, or
+ * grow by 4. Beyond that limit, they may still grow by the factor {@code panic} every 15 seconds. (An HPA cannot detect
+ * a traffic surge, but only a surge needs more than twice the pods.) The highest recommendation within
+ * {@code downCooldown} applies. {@code tolerance} applies in both directions, if the cluster's version supports it.
  *
- * <p>Example: the usual rules let 10 pods that should be 30 become 20 at once, 28 after 15 seconds and 30 after 30; and
- * let 30 pods that should be 10 become 10 when 5 minutes have passed without a need for more.
+ * <p>Example: with the default rules, 10 pods that should be 30 become 20 at once, 28 after 15 seconds and 30 after 30
+ * seconds. 30 pods that should be 10 become 10 after 5 minutes without a higher recommendation.
  *
- * @param app name of the Deployment, and of the HPA if there is none yet
- * @param namespace of both
+ * @param app the name of the Deployment, and of the HPA if none exists yet
  * @param rules bounds and speed; {@code upCooldown} at most 30 minutes, {@code downCooldown} at most an hour
- * @param metrics at least one; the one that wants the most pods wins
+ * @param metrics at least one; the metric that needs the most pods wins
  */
 public record HpaPolicy(String app, String namespace, ScalingRules rules, List<MetricSpec> metrics) {
-    /** Whose label says that an object was made by this plugin. */
+    /** The label that marks an object as created by this plugin. */
     public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
     /** The value of {@link #MANAGED_BY}. */
     public static final String US = "grey-release";
-    /** The longest that the API takes as a policy's period. */
+    /** The longest policy period that the API accepts. */
     public static final Duration LONGEST_UP = Duration.ofMinutes(30);
-    /** The longest that the API takes as a stabilisation window. */
+    /** The longest stabilization window that the API accepts. */
     public static final Duration LONGEST_DOWN = Duration.ofHours(1);
 
     private static final int SYNC_SECONDS = 15;
@@ -53,9 +51,9 @@ public record HpaPolicy(String app, String namespace, ScalingRules rules, List<M
     }
 
     /**
-     * The HPA as it should be.
+     * The desired HPA.
      *
-     * @param present the one there is; its name, labels and annotations stay
+     * @param present the existing HPA, whose name, labels and annotations are kept
      */
     public HorizontalPodAutoscaler wanted(Optional<HorizontalPodAutoscaler> present) {
         return present.map(hpa ->

@@ -9,7 +9,7 @@ import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
 import java.util.TreeSet;
 
-/** JSON trees, and the merge patch (RFC 7386) that leads from one to another. */
+/** Helpers for JSON trees, including the merge patch (RFC 7386) between two trees. */
 final class JsonMergePatch {
     private JsonMergePatch() {}
 
@@ -18,13 +18,13 @@ final class JsonMergePatch {
         return value == null ? null : Json.valueToTree(value);
     }
 
-    /** The tree as an object; null for a tree that is missing. Fails if the tree does not fit the type. */
+    /** Converts the tree to an object; returns null for a missing node. Fails if the tree does not fit the type. */
     static <T> @CheckForNull T value(JsonNode tree, Class<T> type) throws JsonProcessingException {
         return tree.isMissingNode() ? null : Json.treeToValue(tree, type);
     }
 
     /**
-     * The merge patch from {@code from} to {@code to}: members that went are null, members that stayed are left out.
+     * The merge patch from {@code from} to {@code to}: removed members are null, and unchanged members are omitted.
      * {@code {a:1,b:{c:2,d:3}}} to {@code {b:{c:2,e:4}}} gives {@code {a:null,b:{d:null,e:4}}}.
      */
     static ObjectNode mergePatch(JsonNode from, JsonNode to) {
@@ -49,7 +49,9 @@ final class JsonMergePatch {
         return patch;
     }
 
-    /** SHA-256, in hex, of the tree with its members in order, 16 characters of it: enough to tell an edit. */
+    /**
+     * The first 16 hex characters of the SHA-256 of the tree with sorted members, which is enough to detect an edit.
+     */
     static String fingerprint(JsonNode tree) {
         return Hashes.sha256(sorted(tree).toString()).substring(0, 16);
     }

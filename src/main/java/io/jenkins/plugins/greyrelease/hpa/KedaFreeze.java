@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** How KEDA's ScaledObject is frozen: with its own pause annotation, on which KEDA takes its HPA away. */
+/** Freezes and thaws a KEDA ScaledObject with KEDA's pause annotation, which makes KEDA delete its HPA. */
 final class KedaFreeze {
     /** KEDA stops scaling while this is {@code "true"}. */
     static final String PAUSED = "autoscaling.keda.sh/paused";
@@ -67,7 +67,10 @@ final class KedaFreeze {
         return Optional.ofNullable(annotations == null ? null : annotations.get(name));
     }
 
-    /** Spec and {@code paused-replicas}: setting that would move the Deployment in spite of the pause. */
+    /**
+     * Fingerprints the spec and {@code paused-replicas}, because setting that annotation would scale the Deployment
+     * despite the pause.
+     */
     private static String rest(GenericKubernetesResource scaledObject) {
         ObjectNode rest = Json.createObjectNode();
         rest.set(

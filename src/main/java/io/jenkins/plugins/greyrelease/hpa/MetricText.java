@@ -17,8 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Metrics of an autoscaler as people write them: in one line each.
- *
+ * Parses the one-line notation for autoscaler metrics.
  * <pre>
  * pods:requests_per_second=100                         average over the pods
  * external:queue_messages{queue=orders;shard=1}=30     30 for each pod
@@ -26,12 +25,12 @@ import java.util.regex.Pattern;
  * </pre>
  */
 public final class MetricText {
-    /** What {@link #parse} takes, for messages. */
+    /** The syntax that {@link #parse} accepts, for error messages. */
     public static final String ALLOWED =
             "must be 'pods:<metric>=<amount>', 'external:<metric>{label=value}=<amount>' or"
                     + " 'object:<Kind>/<name>/<metric>=<amount>', the amount for each pod, or followed by ' total'";
 
-    /** What {@link #resource} takes, for messages. */
+    /** The syntax that {@link #resource} accepts, for error messages. */
     public static final String RESOURCE_ALLOWED =
             "must be a percentage of what the pods request, such as '60%', or an amount for each pod with its unit,"
                     + " such as '500m' or '1.5Gi'";
@@ -48,12 +47,12 @@ public final class MetricText {
     private MetricText() {}
 
     /**
-     * Usage of CPU or memory.
+     * Parses a CPU or memory target.
      *
      * <p>Example: {@code 60%} is 60 % of the requests, {@code 500m} half a core for each pod.
      *
      * @param name {@code cpu} or {@code memory}
-     * @throws IllegalArgumentException for anything else; the message says what is allowed
+     * @throws IllegalArgumentException if the text is invalid; the message describes the syntax
      */
     public static MetricSpec resource(String name, String text) {
         Matcher percent = PERCENT.matcher(text);
@@ -70,10 +69,10 @@ public final class MetricText {
     }
 
     /**
-     * How a number without a unit is read, where an amount was probably meant: nobody scales at less than a tenth of
-     * what the pods request, and few at more than all of it. Empty for everything else.
+     * A warning if a number without a unit is read as a percentage, but was probably meant as an amount; otherwise
+     * empty. Targets below 10 % or above 100 % of the requests are unusual.
      *
-     * <p>Example: {@code 400} of memory is 400 % of the requests, not 400 MB.
+     * <p>Example: a memory target of {@code 400} is 400 % of the requests, not 400 MB.
      *
      * @param name {@code cpu} or {@code memory}
      */
@@ -88,9 +87,9 @@ public final class MetricText {
     }
 
     /**
-     * Reads one line.
+     * Parses one metric.
      *
-     * @throws IllegalArgumentException for anything else; the message says what is allowed
+     * @throws IllegalArgumentException if the text is invalid; the message describes the syntax
      */
     public static MetricSpec parse(String text) {
         Matcher line = LINE.matcher(text.strip());

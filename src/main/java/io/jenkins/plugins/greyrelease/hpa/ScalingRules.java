@@ -3,25 +3,25 @@ package io.jenkins.plugins.greyrelease.hpa;
 import java.time.Duration;
 
 /**
- * The bounds within which {@code Scaling} decides.
+ * The limits within which {@code Scaling} decides.
  *
- * @param min fewest pods, at least 1
- * @param max most pods, at least {@code min}
- * @param upCooldown least time between two steps up
- * @param downCooldown least time between a step, either way, and a step down
- * @param tolerance how far off the target is near enough, either way: 0.05 is 5 %
- * @param panic from how many times the target on a step up does not wait for its cool-down; more than 1, or 0 for never
+ * @param min the minimum replicas, at least 1
+ * @param max the maximum replicas, at least {@code min}
+ * @param upCooldown the minimum time between two scale-ups
+ * @param downCooldown the minimum time between any scaling and a scale-down
+ * @param tolerance the accepted deviation from the target in either direction: 0.05 is 5 %
+ * @param panic the multiple of the target from which a scale-up ignores its cool-down; more than 1, or 0 to disable
  */
 public record ScalingRules(
         int min, int max, Duration upCooldown, Duration downCooldown, double tolerance, double panic) {
 
-    /** The least time between two steps up, where nothing else is said. */
+    /** The default minimum time between two scale-ups. */
     public static final Duration UP_COOLDOWN = Duration.ofMinutes(3);
-    /** The least time before a step down, where nothing else is said. */
+    /** The default minimum time before a scale-down. */
     public static final Duration DOWN_COOLDOWN = Duration.ofMinutes(5);
-    /** 5 %. */
+    /** The default tolerance: 5 %. */
     public static final double TOLERANCE = 0.05;
-    /** 1.4 times the target. */
+    /** The default panic threshold: 1.4 times the target. */
     public static final double PANIC = 1.4;
 
     /** Throws IllegalArgumentException for values out of their range. */
@@ -35,7 +35,7 @@ public record ScalingRules(
         }
     }
 
-    /** These bounds, and everything else as it is where nothing is said. */
+    /** Rules with these bounds and defaults for everything else. */
     public static ScalingRules within(int min, int max) {
         return new ScalingRules(min, max, UP_COOLDOWN, DOWN_COOLDOWN, TOLERANCE, PANIC);
     }

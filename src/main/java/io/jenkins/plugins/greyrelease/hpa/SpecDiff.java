@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What differs between two autoscalers' specs, a line for each field. */
+/** Lists the differences between the specs of two autoscalers, one line for each field. */
 public final class SpecDiff {
     private SpecDiff() {}
 
     /**
-     * Lines such as {@code maxReplicas: 10 -> 20}; a field that was not there is {@code (none)}. None if the specs are
-     * equal.
+     * Returns lines such as {@code maxReplicas: 10 -> 20}, with {@code (none)} for an absent field; empty if the specs
+     * are equal.
      *
-     * @param before null for none
+     * @param before null if there was no autoscaler
      */
     public static List<String> lines(@CheckForNull HorizontalPodAutoscaler before, HorizontalPodAutoscaler after) {
         Map<String, String> was = before == null ? Map.of() : flat(before);

@@ -36,7 +36,7 @@ public final class HpaSamples {
         return cpu(name, target, min, max, new MetricTarget(60, null, "Utilization", null));
     }
 
-    /** An HPA of an app of its name at 100 millicores for each pod, without behavior. */
+    /** An HPA named after its app, with a target of 100 millicores for each pod, without behavior. */
     public static HorizontalPodAutoscaler averageValue(String app, int min, int max) {
         return cpu(app, app, min, max, new MetricTarget(null, new Quantity("100m"), "AverageValue", null));
     }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.jenkins.plugins.greyrelease.kube.Patch;
 
-/** RFC 7386 as an API server applies it. */
+/** Applies JSON merge patches (RFC 7386) as an API server does. */
 final class MergePatches {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
