@@ -21,22 +21,22 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
 /**
- * An {@link HttpClient} of our own, of which only {@link #sendAsync(HttpRequest, BodyHandler)} is left to write. It has
- * no cookies, no proxy, no authenticator, and follows no redirects.
+ * A base class for an {@link HttpClient}; subclasses implement only {@link #sendAsync(HttpRequest, BodyHandler)}. It
+ * has no cookies, no proxy, no authenticator, and follows no redirects.
  */
 public abstract class AsyncClient extends HttpClient {
 
     @Override
     public abstract <T> CompletableFuture<HttpResponse<T>> sendAsync(HttpRequest request, BodyHandler<T> handler);
 
-    /** As the other one: pushed answers are never accepted. */
+    /** Ignores the push promise handler, because server push is never accepted. */
     @Override
     public <T> CompletableFuture<HttpResponse<T>> sendAsync(
             HttpRequest request, BodyHandler<T> handler, PushPromiseHandler<T> pushes) {
         return sendAsync(request, handler);
     }
 
-    /** Holds the calling thread until the answer is there; for code that was generated, never in virtual time. */
+    /** Blocks until the response arrives. Intended for generated code; never call it in virtual time. */
     @Override
     public <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> handler)
             throws IOException, InterruptedException {

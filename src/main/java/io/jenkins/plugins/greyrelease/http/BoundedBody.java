@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Subscription;
 
-/** Takes a body into memory up to a limit; what is longer is cut off, or a failure. */
+/** Reads a body into memory up to a limit. A longer body is either truncated or causes a failure. */
 public final class BoundedBody implements BodySubscriber<byte[]> {
     private final int limit;
     private final boolean cut;
@@ -17,8 +17,8 @@ public final class BoundedBody implements BodySubscriber<byte[]> {
     private Subscription subscription;
 
     /**
-     * @param limit bytes
-     * @param cut whether the beginning of a longer body will do
+     * @param limit in bytes
+     * @param cut whether to truncate a longer body instead of failing
      */
     BoundedBody(int limit, boolean cut) {
         this.limit = limit;
@@ -65,7 +65,7 @@ public final class BoundedBody implements BodySubscriber<byte[]> {
         body.complete(bytes.toByteArray());
     }
 
-    /** More than anybody would want to hold in memory. */
+    /** The body exceeds the limit. */
     static final class TooLongException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -4,8 +4,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * A future whose stages run where it is completed, those that name no executor included: generated code would have them
- * run on a pool of the whole process, out of the time that is handed in.
+ * A future whose stages run on the completing thread, including async stages that specify no executor. Otherwise
+ * generated code would run them on the common pool, outside the injected scheduler.
  */
 final class DirectFuture<T> extends CompletableFuture<T> {
     @Override

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a server says about a refused request, as one line for people, without what only we and it should know. */
+/** Extracts a one-line, human-readable message from an error response, with secrets redacted. */
 final class ErrorText {
     private static final int LONGEST = 300;
     private static final Pattern TAGS = Pattern.compile("(?s)<(style|script)\\b.*?</\\1>|<[^>]*>");
@@ -23,35 +23,35 @@ final class ErrorText {
 
     private ErrorText() {}
 
-    /** What a body says; where it says nothing, the name of its status. */
+    /** The message in the body, or the name of the status if the body has none. */
     static String of(int status, byte[] body, HttpRequest request) {
         String text = new String(body, StandardCharsets.UTF_8);
         List<String> said = new ArrayList<>();
         try {
             collect(Json.readTree(body), said);
         } catch (IOException e) {
-            // no JSON, so it is taken for text or a page, which says in its title what it is about
+            // Not JSON, so treat it as plain text or HTML. The title of an HTML page summarizes the error.
             Matcher title = TITLE.matcher(text);
             said.add(title.find() ? title.group(1) : TAGS.matcher(text).replaceAll(" "));
         }
         String words = line(secrets(request).apply(String.join("; ", said)));
-        // pages of proxies begin with the status, which is said already
+        // Proxy error pages start with the status code, which the caller already reports.
         String rest = words.startsWith(status + " ") ? words.substring(words.indexOf(' ') + 1) : words;
         return rest.isEmpty() ? name(status) : rest;
     }
 
-    /** A status without the words of the server, such as {@code 503 Service Unavailable}. */
+    /** A status code with its name, such as {@code 503 Service Unavailable}. */
     static String status(int status) {
         return status + " " + name(status);
     }
 
-    /** One line of at most some 300 characters. */
+    /** Collapses the text to one line and truncates it after 300 characters. */
     static String line(String text) {
         String line = BLANKS.matcher(text).replaceAll(" ").strip();
         return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "…";
     }
 
-    /** Registries, Harbor, SonarQube and Jira each have their own shape; the words are under these names in all. */
+    /** Registries, Harbor, SonarQube and Jira each have their own error format. These field names cover all of them. */
     private static void collect(JsonNode node, List<String> said) {
         if (node == null) {
             return;
@@ -64,7 +64,7 @@ final class ErrorText {
             String code = node.path("code").asText("");
             String message = node.path("message").asText(node.path("msg").asText(""));
             if (!message.isEmpty()) {
-                // such as of a full disk, where the message is 'unknown error'
+                // The detail explains errors such as a full disk, for which the message is only 'unknown error'.
                 String detail = node.path("detail").isTextual()
                         ? ": " + node.path("detail").textValue()
                         : "";
@@ -82,8 +82,8 @@ final class ErrorText {
     }
 
     /**
-     * The secrets of a request, to be taken out of what comes back: who sends it, and what its address lets anybody in
-     * with, as those of uploads and of storage behind registries do.
+     * The secrets of a request, to be redacted from the response: its credentials, and access tokens in its URL. Upload
+     * URLs and the URLs of a registry's storage backend have such tokens.
      */
     static Redaction secrets(HttpRequest request) {
         List<String> values = new ArrayList<>();

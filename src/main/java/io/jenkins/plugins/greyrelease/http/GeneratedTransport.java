@@ -12,15 +12,16 @@ import java.util.concurrent.Flow;
 import java.util.function.Supplier;
 
 /**
- * What the generated client sends with: logs in, waits and tries again as all our calls do, and fails with the same
- * error. Answers are whole before the client sees them, since it reads them as streams, which would hold a thread.
+ * The transport of the generated client. It authenticates, retries and fails in the same way as all other calls.
+ * Responses are buffered completely, because the generated client reads them as streams, which would otherwise block a
+ * thread.
  */
 public final class GeneratedTransport extends AsyncClient {
     private final HttpCaller caller;
     private final Supplier<ServiceLogin> login;
     private final String doing;
 
-    /** @param doing for messages, such as {@code start replication policy 'to gd9'} */
+    /** @param doing the action, for error messages, such as {@code start replication policy 'to gd9'} */
     public GeneratedTransport(HttpCaller caller, Supplier<ServiceLogin> login, String doing) {
         this.caller = caller;
         this.login = login;
@@ -48,7 +49,7 @@ public final class GeneratedTransport extends AsyncClient {
         return answer;
     }
 
-    /** Gives everything at the first request. */
+    /** Delivers the whole body on the first request. */
     private static final class Whole implements Flow.Subscription {
         private final BodySubscriber<?> reader;
         private final byte[] body;

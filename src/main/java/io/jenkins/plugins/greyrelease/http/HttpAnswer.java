@@ -12,7 +12,10 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** An answer that was asked for, with its whole body. Immutable, provided that nobody writes into {@link #bytes}. */
+/**
+ * A response with an expected status, and its complete body. Immutable, provided that callers do not modify
+ * {@link #bytes}.
+ */
 public final class HttpAnswer {
     private final String system;
     private final String doing;
@@ -20,7 +23,7 @@ public final class HttpAnswer {
     private final byte[] body;
     private final boolean quoted;
 
-    /** @param quoted whether messages may say what is in it */
+    /** @param quoted whether error messages may quote the body */
     HttpAnswer(String system, String doing, HttpResponse<?> response, byte[] body, boolean quoted) {
         this.system = system;
         this.doing = doing;
@@ -29,12 +32,10 @@ public final class HttpAnswer {
         this.quoted = quoted;
     }
 
-    /** The HTTP status. */
     public int status() {
         return response.statusCode();
     }
 
-    /** The headers. */
     public HttpHeaders headers() {
         return response.headers();
     }
@@ -44,7 +45,7 @@ public final class HttpAnswer {
         return response.headers().firstValue(name);
     }
 
-    /** The address that answered, as a base for relative ones. */
+    /** The URL of the response, as a base for relative URLs. */
     public URI uri() {
         return response.uri();
     }
@@ -62,7 +63,7 @@ public final class HttpAnswer {
     /**
      * The body as JSON.
      *
-     * @throws HttpFailure if it is none
+     * @throws HttpFailure if the body is not valid JSON
      */
     public JsonNode json() {
         try {
@@ -74,7 +75,7 @@ public final class HttpAnswer {
         }
     }
 
-    /** The failure to throw where this answer cannot be what was asked for. */
+    /** Creates the exception for a response whose content is not what the caller expected. */
     public HttpFailure unexpected(String why) {
         String words = ErrorText.line(ErrorText.secrets(response.request()).apply(why));
         return new HttpFailure(

@@ -24,10 +24,10 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 
 /**
- * Calls one system and says what came of it: an answer that was asked for, or an {@link HttpFailure}. Waiting and
- * trying again is the client's, see {@link RetryingClient}.
+ * Sends requests to one external system. The result is either a response with an expected status or an
+ * {@link HttpFailure}. {@link RetryingClient} handles timeouts and retries.
  *
- * <p>Thread-safe. Answers arrive on the client's threads.
+ * <p>Thread-safe. Futures complete on the client's threads.
  */
 public final class HttpCaller {
     private static final int LONGEST_REFUSAL = 8 << 10;
@@ -39,10 +39,7 @@ public final class HttpCaller {
     private final Predicate<URI> quoted;
     private final ServiceLog log;
 
-    /**
-     * @param system the name it is configured by, for messages, such as {@code registry gd9}
-     * @param client sends
-     */
+    /** @param system the configured name, for messages, such as {@code registry gd9} */
     public HttpCaller(String system, RetryingClient client) {
         this(system, client, address -> true, new ServiceLog(false));
     }
@@ -55,27 +52,27 @@ public final class HttpCaller {
     }
 
     /**
-     * For a system that nobody has configured. It may send us to hosts that only we can reach: what these answer is
-     * never quoted, so that the person who configured the address cannot read it.
+     * Returns a caller for a system that is not configured. Such a system may redirect to hosts that only this process
+     * can reach. Responses from other hosts are never quoted, so that the user who supplied the URL cannot read them.
      *
-     * @param own address of the system itself
+     * @param own the URL of the system itself
      */
     public HttpCaller quotingOnly(URI own) {
         return new HttpCaller(
                 system, client, address -> Objects.equals(own.getAuthority(), address.getAuthority()), log);
     }
 
-    /** As this one, for requests whose body has a secret, which a server might repeat. */
+    /** Returns a caller that never quotes responses, for requests whose body has a secret that a server might echo. */
     public HttpCaller quotingNothing() {
         return new HttpCaller(system, client, address -> false, log);
     }
 
-    /** As this one, for requests that must not be sent again. */
+    /** Returns a caller that never retries. */
     public HttpCaller once() {
         return new HttpCaller(system, client.once(), quoted, log);
     }
 
-    /** As this one, for somebody who wants to know why calls take so long: see {@link RetryingClient#telling}. */
+    /** Returns a caller that reports each retry to a listener: see {@link RetryingClient#telling}. */
     public HttpCaller telling(Consumer<String> listener) {
         return new HttpCaller(system, client.telling(listener), quoted, log);
     }
@@ -85,21 +82,20 @@ public final class HttpCaller {
         return new HttpCaller(system, client, quoted, new ServiceLog(true));
     }
 
-    /** The name it is configured by. */
+    /** The configured name of the system. */
     public String system() {
         return system;
     }
 
-    /** What it sends with. */
     public RetryingClient client() {
         return client;
     }
 
     /**
-     * Sends a request and reads the whole answer, of at most 8 MiB.
+     * Sends a request and reads the whole response, of at most 8 MiB.
      *
-     * @param doing for messages, such as {@code read manifest 1.2 of shop/cart}
-     * @param fine which statuses were asked for; others are failures
+     * @param doing the action, for error messages, such as {@code read manifest 1.2 of shop/cart}
+     * @param fine the expected statuses; all others are failures
      * @return fails with {@link HttpFailure}
      */
     public CompletableFuture<HttpAnswer> send(String doing, HttpRequest request, IntPredicate fine) {
@@ -108,15 +104,15 @@ public final class HttpCaller {
                         new HttpAnswer(system, doing, response, response.body(), quoted.test(response.uri())));
     }
 
-    /** As above, where a status of 200 to 299 was asked for. */
+    /** Sends a request and expects a 2xx status. */
     public CompletableFuture<HttpAnswer> send(String doing, HttpRequest request) {
         return send(doing, request, status -> status / 100 == 2);
     }
 
     /**
-     * Asks a REST API for JSON, where a status of 200 to 299 was asked for.
+     * Sends a request to a JSON REST API and expects a 2xx status.
      *
-     * @param body in JSON; empty: none
+     * @param body the JSON body; empty to send none
      */
     public CompletableFuture<HttpAnswer> json(
             String doing, String method, URI uri, Optional<byte[]> body, ServiceLogin login) {
@@ -130,7 +126,7 @@ public final class HttpCaller {
         return send(doing, request.build());
     }
 
-    /** As {@link #send(String, HttpRequest, IntPredicate)}, with a body that is handled by somebody else. */
+    /** Like {@link #send(String, HttpRequest, IntPredicate)}, but with the caller's own body handler. */
     public <T> CompletableFuture<HttpResponse<T>> stream(
             String doing, HttpRequest request, IntPredicate fine, BodyHandler<T> body) {
         BodyHandler<Either<T>> either = info -> fine.test(info.statusCode())
@@ -141,7 +137,7 @@ public final class HttpCaller {
             if (failure != null) {
                 throw log.failed(broken(doing, request.uri(), failure, ErrorText.secrets(request)), request);
             }
-            // without a body: a proxy refused to open a tunnel
+            // The body is null if a proxy refused to open a tunnel.
             byte[] refusal = response.body() == null ? new byte[0] : response.body().refusal;
             if (refusal != null) {
                 throw log.failed(refused(doing, response, refusal), request);
@@ -155,7 +151,7 @@ public final class HttpCaller {
         });
     }
 
-    /** What was asked for, or the beginning of what a server says why not. */
+    /** Either the expected body or the start of an error body. */
     private record Either<T>(T value, byte[] refusal) {}
 
     private HttpFailure refused(String doing, HttpResponse<?> response, byte[] body) {
@@ -197,7 +193,7 @@ public final class HttpCaller {
         };
     }
 
-    /** What to say of a call, or of a body that was streamed, that ended with an exception. */
+    /** Converts the exception of a call, or of a streamed body, to an {@link HttpFailure}. */
     public HttpFailure broken(String doing, URI uri, Throwable failure) {
         return broken(doing, uri, failure, Redaction.of(List.of()));
     }
@@ -236,7 +232,7 @@ public final class HttpCaller {
         return failed;
     }
 
-    /** Where it is, without who we are there. */
+    /** The host and port, without user info. */
     private static String place(URI uri) {
         return uri.getHost() == null
                 ? "an address without a host"

@@ -9,35 +9,35 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A call to another system that failed. The message says what was being done, at which system, what came back and what
- * to do; it never holds a secret, and of what the server said only a line.
+ * A failed call to an external system. The message names the action, the system, the response and a remedy. It never
+ * contains a secret, and quotes at most one line of the response.
  */
 public final class HttpFailure extends RuntimeException implements HasAdvice {
     private static final long serialVersionUID = 1L;
 
-    /** What came back, in the terms a caller reacts to. */
+    /** The category of a failure, for callers that react to it. */
     public enum Reason {
-        /** 401: who we are is not believed. */
+        /** 401: authentication failed. */
         UNAUTHORIZED(false),
-        /** 403: we are not allowed to. */
+        /** 403: permission denied. */
         FORBIDDEN(false),
         /** 404 and 410. */
         NOT_FOUND(false),
-        /** 409 and 412: it is there already, or was changed meanwhile. */
+        /** 409: the object already exists, or was modified concurrently. */
         CONFLICT(false),
-        /** 400, 413, 422 and whatever else says that the request is wrong. */
+        /** 400, 412, 413, 422 and other statuses for an invalid request. */
         INVALID(false),
-        /** 403, 413 or another answer that says that no room is left. */
+        /** 403, 413 or another response which reports that a quota or the storage is exhausted. */
         QUOTA(false),
-        /** 429; {@link HttpFailure#retryAfter} says when, if the server did. */
+        /** 429; {@link HttpFailure#retryAfter} has the delay, if the server specified one. */
         TOO_MANY_REQUESTS(true),
-        /** 500 and other answers of a server in trouble. */
+        /** 500 and other server errors. */
         SERVER_ERROR(true),
-        /** No answer in time: what was asked may have been done. */
+        /** No response in time. The server may have executed the request. */
         TIMEOUT(true),
-        /** No connection, or one that broke: what was asked may have been done. */
+        /** The connection failed or broke. The server may have executed the request. */
         UNREACHABLE(true),
-        /** An answer that cannot be what was asked for: no JSON, too long, another digest. */
+        /** An invalid response, for example one that is not JSON, is too long, or has the wrong digest. */
         UNEXPECTED(false);
 
         private final boolean passing;
@@ -53,18 +53,17 @@ public final class HttpFailure extends RuntimeException implements HasAdvice {
     private final String advice;
 
     /**
-     * @param system who was asked, as it is configured, such as {@code registry gd9}
-     * @param doing what was being tried, such as {@code read manifest 1.2 of shop/cart}
-     * @param reason what came back
-     * @param status HTTP status, 0 without an answer
-     * @param answer the server's own words or what is wrong with them, one line without secrets
-     * @param advice what to do; empty: nothing is known
+     * @param system the configured name of the system, such as {@code registry gd9}
+     * @param doing the action that failed, such as {@code read manifest 1.2 of shop/cart}
+     * @param status the HTTP status, or 0 if there was no response
+     * @param answer the server's message, or what is wrong with the response; one line without secrets
+     * @param advice a remedy; empty if none is known
      */
     public HttpFailure(String system, String doing, Reason reason, int status, String answer, String advice) {
         this(system, doing, new Answer(reason, status, answer, null, List.of()), advice);
     }
 
-    /** As above, with all that came back. */
+    /** Creates a failure with all details of the response. */
     HttpFailure(String system, String doing, Answer answer, String advice) {
         super(system + ": " + words(doing, answer, advice));
         this.system = system;
@@ -94,11 +93,11 @@ public final class HttpFailure extends RuntimeException implements HasAdvice {
     }
 
     /**
-     * What came back.
+     * The details of a response.
      *
-     * @param status HTTP status, 0 without an answer
-     * @param words one line without secrets
-     * @param retryAfter when the server wants to be asked again; null: it did not say
+     * @param status the HTTP status, or 0 if there was no response
+     * @param words the message, as one line without secrets
+     * @param retryAfter the delay that the server requested; null if it specified none
      * @param challenges the values of {@code WWW-Authenticate}
      */
     record Answer(
@@ -108,58 +107,60 @@ public final class HttpFailure extends RuntimeException implements HasAdvice {
             @CheckForNull Duration retryAfter,
             List<String> challenges) implements Serializable {}
 
-    /** What came back. */
     public Reason reason() {
         return answer.reason;
     }
 
-    /** The HTTP status, 0 without an answer. */
+    /** The HTTP status, or 0 if there was no response. */
     public int status() {
         return answer.status;
     }
 
-    /** Who was asked. */
+    /** The configured name of the system. */
     public String system() {
         return system;
     }
 
-    /** The server's own words. */
+    /** The server's error message. */
     public String answer() {
         return answer.words;
     }
 
-    /** When the server wants to be asked again, if it said. */
+    /** The retry delay that the server requested, if any. */
     public Optional<Duration> retryAfter() {
         return Optional.ofNullable(answer.retryAfter);
     }
 
-    /** How the server wants to be told who we are: the values of {@code WWW-Authenticate}. */
+    /** The values of the {@code WWW-Authenticate} header. */
     public List<String> challenges() {
         return answer.challenges;
     }
 
-    /** The failure behind what a future ended with, if it is one of a call. */
+    /** Unwraps the exception of a future; empty if the cause is not an {@code HttpFailure}. */
     public static Optional<HttpFailure> in(Throwable thrown) {
         return Causes.of(thrown) instanceof HttpFailure failure ? Optional.of(failure) : Optional.empty();
     }
 
-    /** What a future ended with, for people: the message of a call that failed, or what else went wrong. */
+    /**
+     * A human-readable description of a future's exception: the message of an {@code HttpFailure}, or the string form
+     * of any other cause.
+     */
     public static String words(Throwable thrown) {
         return in(thrown).map(Throwable::getMessage).orElseGet(() -> Causes.of(thrown)
                 .toString());
     }
 
-    /** 412: Harbor has it, and a policy of the project lets nobody pull it yet. */
+    /** Whether the status is 412: Harbor has the image, but a project policy prevents pulling it. */
     public boolean barred() {
         return answer.status == 412;
     }
 
-    /** Whether the same call may succeed after a moment. */
+    /** Whether the failure is transient, so that a retry may succeed. */
     public boolean passing() {
         return answer.reason.passing;
     }
 
-    /** Whether a call failed for the reason. */
+    /** Whether the cause of the exception is an {@code HttpFailure} with this reason. */
     public static boolean is(Throwable thrown, Reason reason) {
         return Causes.of(thrown) instanceof HttpFailure failure && failure.reason() == reason;
     }
@@ -169,7 +170,7 @@ public final class HttpFailure extends RuntimeException implements HasAdvice {
         return new HttpFailure(system, doing, reason(), status(), answer(), advice);
     }
 
-    /** A failure for a response that makes no sense, reported without its status. */
+    /** Creates a failure for an invalid response, reported without its status. */
     public static HttpFailure unexpected(String system, String doing, String what, String advice) {
         return new HttpFailure(system, doing, Reason.UNEXPECTED, 0, what, advice);
     }

@@ -14,16 +14,16 @@ import java.util.concurrent.Flow.Subscription;
 import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 
-/** How clients in this process give an answer: as if it had come over HTTP/1.1. */
+/** Delivers responses for in-process clients, as if they had arrived over HTTP/1.1. */
 public final class InProcessResponse {
     private InProcessResponse() {}
 
     /**
-     * Gives an answer.
+     * Delivers a response.
      *
-     * @param body what hands the body to its reader
-     * @param answer ends as the reader of the body does; not before the body was begun, since a reader of streams
-     *     blocks whoever comes first
+     * @param body creates the subscription that feeds the body to its subscriber
+     * @param answer completes when the subscriber's body does. It is not completed before the subscription has started,
+     *     because a stream reader would block the first thread that reaches it
      */
     public static <T> void give(
             HttpRequest request,

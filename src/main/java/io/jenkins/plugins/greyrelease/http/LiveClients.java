@@ -21,20 +21,20 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** The JDK's HTTP client, as calls to other systems want it. */
+/** Configures the JDK's HTTP client for calls to external systems. */
 public final class LiveClients {
     private static final Duration CONNECT = Duration.ofSeconds(10);
 
     private LiveClients() {}
 
     /**
-     * A client that follows no redirects, gives up a connection after ten seconds, and speaks HTTP/1.1: blobs on
-     * several connections do not share one window.
+     * Builds a client that follows no redirects, has a connect timeout of ten seconds, and uses HTTP/1.1, so that
+     * parallel blob transfers do not share one flow-control window.
      *
-     * @param builder with the proxy to use, and its login as an authenticator; in a Jenkins {@code
-     *     ProxyConfiguration.newHttpClientBuilder()}
-     * @param authorities PEM text of certificates to trust beside those of the Java runtime
-     * @throws IllegalArgumentException if that is no PEM text of certificates
+     * @param builder has the proxy to use, and the proxy's credentials as an authenticator; in Jenkins,
+     *     {@code ProxyConfiguration.newHttpClientBuilder()}
+     * @param authorities PEM certificates to trust in addition to those of the Java runtime
+     * @throws IllegalArgumentException if the certificates are not valid PEM
      */
     public static HttpClient of(HttpClient.Builder builder, Optional<String> authorities) {
         HttpClient client = built(builder, authorities);
@@ -49,7 +49,7 @@ public final class LiveClients {
         return builder.build();
     }
 
-    /** The same client without its authenticator, which no builder gives up again. */
+    /** Rebuilds the client without its authenticator, because an authenticator cannot be removed from a builder. */
     private static HttpClient proxied(HttpClient client, Authenticator logins, Optional<String> authorities) {
         ProxySelector proxies = client.proxy()
                 .or(() -> Optional.ofNullable(ProxySelector.getDefault()))

@@ -17,14 +17,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The JDK's client behind a proxy that wants a user and a password: sends them with each request that goes through it.
+ * Wraps the JDK's client for a proxy that requires authentication, and adds the credentials to each proxied request.
  *
- * <p>The JDK would do so itself if it had the {@link Authenticator}. But then Java 17 and 21 take our own header {@code
- * Authorization} out of every request (JDK-8326949), and all versions fail where a server answers 401 and the
- * authenticator has a login for the proxy only. The JDK keeps {@code Proxy-Authorization} from servers.
+ * <p>The JDK would do this itself if it had the {@link Authenticator}. But then Java 17 and 21 remove the caller's
+ * {@code Authorization} header from every request (JDK-8326949), and all versions fail if a server returns 401 and the
+ * authenticator has credentials only for the proxy. The JDK does not send {@code Proxy-Authorization} to origin
+ * servers.
  */
 final class ProxiedClient extends AsyncClient {
-    /** The header that tells a proxy who we are. */
+    /** The header for the proxy's credentials. */
     static final String HEADER = "Proxy-Authorization";
 
     private final HttpClient client;
@@ -32,9 +33,9 @@ final class ProxiedClient extends AsyncClient {
     private final Authenticator logins;
 
     /**
-     * @param client sends; without an authenticator
-     * @param proxies the client's own
-     * @param logins has the logins of proxies, asked for each request
+     * @param client must have no authenticator
+     * @param proxies the client's proxy selector
+     * @param logins supplies the proxy's credentials for each request
      */
     ProxiedClient(HttpClient client, ProxySelector proxies, Authenticator logins) {
         this.client = client;
@@ -53,7 +54,7 @@ final class ProxiedClient extends AsyncClient {
                 handler);
     }
 
-    /** The proxy that the JDK's client takes: the first one that is offered. */
+    /** The proxy that the JDK's client uses: the first that the selector returns. */
     private Optional<InetSocketAddress> proxy(URI uri) {
         List<Proxy> offered = proxies.select(uri);
         return offered.stream()

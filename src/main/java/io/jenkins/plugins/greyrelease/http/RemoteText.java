@@ -6,16 +6,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * A text that another system makes anew for each request, such as a list of machines.
+ * Text that an external system generates for each request, such as a list of machines.
  *
- * @param login who to be there; may fail with an {@link IllegalStateException} in words for people
+ * @param login supplies the credentials; may throw an {@link IllegalStateException} with a human-readable message
  */
 public record RemoteText(URI url, Supplier<ServiceLogin> login, HttpCaller caller) {
 
     /**
-     * Reads it.
+     * Fetches the text.
      *
-     * @param doing for messages, such as {@code list nodes}
+     * @param doing the action, for error messages, such as {@code list nodes}
      * @return fails with an {@link HttpFailure}
      */
     public CompletableFuture<String> read(String doing) {

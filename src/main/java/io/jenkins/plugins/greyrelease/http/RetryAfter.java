@@ -8,13 +8,13 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
-/** The header {@code Retry-After}: seconds or a date. */
+/** Parses the {@code Retry-After} header, which has either seconds or a date. */
 final class RetryAfter {
     private static final int LONGEST_NUMBER = 9;
 
     private RetryAfter() {}
 
-    /** What the server asks for, zero or more; empty where it says nothing that can be understood. */
+    /** The requested delay, never negative; empty if the header is missing or invalid. */
     static Optional<Duration> of(HttpHeaders headers, Instant now) {
         String text = headers.firstValue("Retry-After").orElse("").strip();
         if (text.isEmpty()) {

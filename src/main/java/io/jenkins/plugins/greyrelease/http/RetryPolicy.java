@@ -3,17 +3,20 @@ package io.jenkins.plugins.greyrelease.http;
 import java.time.Duration;
 
 /**
- * How long one call may take and how often it is tried.
+ * The timeout and retry limits of a call.
  *
- * @param tries 1 or more, the first one among them
- * @param first longest wait before the second try; doubled for each further one
- * @param longest longest wait of our own before any try
- * @param longestAsked a server that asks for a longer wait than this is not waited for
- * @param timeout of one try, from the request to the end of the answer, or to its beginning where it is streamed
+ * @param tries the number of attempts including the first; at least 1
+ * @param first the maximum delay before the second attempt; doubled for each further attempt
+ * @param longest the upper limit of the backoff delay
+ * @param longestAsked the call is not retried if the server requests a longer delay than this
+ * @param timeout for one attempt, until the end of the response, or until its start if it is streamed
  */
 public record RetryPolicy(int tries, Duration first, Duration longest, Duration longestAsked, Duration timeout) {
 
-    /** Five tries within half a minute, a minute for each; a server may ask for up to five minutes of wait. */
+    /**
+     * Five attempts of up to a minute each, with a backoff of at most 30 seconds. A server may request a delay of up to
+     * five minutes.
+     */
     public static final RetryPolicy USUAL = new RetryPolicy(
             5, Duration.ofMillis(500), Duration.ofSeconds(30), Duration.ofMinutes(5), Duration.ofMinutes(1));
 
@@ -23,7 +26,7 @@ public record RetryPolicy(int tries, Duration first, Duration longest, Duration 
         }
     }
 
-    /** The same for a call that must not be made twice, whatever its method is. */
+    /** The same policy without retries, for a call that must not be repeated whatever its HTTP method. */
     public RetryPolicy once() {
         return new RetryPolicy(1, first, longest, longestAsked, timeout);
     }

@@ -27,13 +27,14 @@ import java.util.logging.Level;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * A client around another one that ends calls that take too long, and tries again what may pass: answers 429, 500, 502,
- * 503, 504 and broken connections, after a wait that doubles, or the one that the server asks for.
+ * Wraps a client with timeouts and retries. It retries the statuses 429, 500, 502, 503 and 504 and broken connections,
+ * with exponential backoff or the delay that the server requests.
  *
- * <p>Calls that may be made twice are repeated: GET, HEAD, PUT, DELETE, OPTIONS. POST and PATCH are repeated only where
- * the server cannot have begun: no connection, or 429. The publisher sends the body of a request again.
+ * <p>Idempotent requests are retried: GET, HEAD, PUT, DELETE, OPTIONS. POST and PATCH are retried only if the server
+ * cannot have processed them: after a failure to connect, or a 429. The body publisher sends the body again for each
+ * attempt.
  *
- * <p>Time is the scheduler's, and so are the threads on which answers arrive. No thread is held by a call that waits.
+ * <p>The scheduler provides the time and the threads on which futures complete. A waiting call holds no thread.
  * Thread-safe.
  */
 public final class RetryingClient extends AsyncClient {
@@ -50,8 +51,8 @@ public final class RetryingClient extends AsyncClient {
     private final Consumer<String> listener;
 
     /**
-     * @param client sends; must not follow redirects itself, which would carry secrets to other hosts
-     * @param ids the source of randomness for waits
+     * @param client must not follow redirects, because that would send secrets to other hosts
+     * @param ids the source of randomness for backoff jitter
      */
     public RetryingClient(HttpClient client, Scheduler scheduler, Ids ids, RetryPolicy patience) {
         this(client, scheduler, ids, patience, false, why -> {});
@@ -75,28 +76,26 @@ public final class RetryingClient extends AsyncClient {
         this.listener = listener;
     }
 
-    /** Where time comes from. */
     public Scheduler scheduler() {
         return scheduler;
     }
 
-    /** The same client for calls that must not be made twice, whatever their method is. */
+    /** Returns a client that never retries, whatever the HTTP method. */
     public RetryingClient once() {
         return new RetryingClient(client, scheduler, ids, patience.once(), anyMethod, listener);
     }
 
     /**
-     * The same client for calls that may be made twice, whatever their method is: who is called tells by what is sent
-     * that it has had it.
+     * Returns a client that retries every HTTP method, for servers that recognize a duplicate request by its content.
      */
     public RetryingClient repeating(RetryPolicy other) {
         return new RetryingClient(client, scheduler, ids, other, true, listener);
     }
 
     /**
-     * The same client for somebody who wants to know why calls take so long.
+     * Returns a client that reports retries.
      *
-     * @param other told in a few words, on any thread, each time that a call failed and is repeated
+     * @param other receives a short reason, on any thread, each time that a call fails and is retried
      */
     public RetryingClient telling(Consumer<String> other) {
         return new RetryingClient(client, scheduler, ids, patience, anyMethod, other);
@@ -114,7 +113,7 @@ public final class RetryingClient extends AsyncClient {
         return client.connectTimeout();
     }
 
-    /** One call with all its tries. The tries follow each other, so that no two threads are in it at once. */
+    /** One call with all its attempts. The attempts are sequential, so two threads never access this object at once. */
     private final class Sending<T> {
         private final HttpRequest request;
         private final BodyHandler<T> handler;
@@ -160,7 +159,7 @@ public final class RetryingClient extends AsyncClient {
             });
         }
 
-        /** What is thrown away because it is tried again must not reach the caller's subscriber. */
+        /** Discards the body of a response that will be retried, so that it does not reach the caller's subscriber. */
         private BodySubscriber<T> subscriber(ResponseInfo info) {
             again = again(info.statusCode(), RetryAfter.of(info.headers(), scheduler.now()));
             return again ? BodySubscribers.replacing(null) : handler.apply(info);
@@ -183,7 +182,7 @@ public final class RetryingClient extends AsyncClient {
         }
 
         private void later(String why, Duration wait) {
-            // only the host: the path of a webhook may be a secret
+            // Log only the host, because the path of a webhook may be a secret.
             LOG.line(
                     Level.FINE,
                     () -> request.method() + " to " + request.uri().getHost() + ": " + why + "; tried again in "
@@ -212,7 +211,7 @@ public final class RetryingClient extends AsyncClient {
         }
     }
 
-    /** Without the exception's message, which may contain what was sent. */
+    /** Describes a failure without the exception's message, which may contain request data. */
     private static String words(Throwable failure) {
         if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
             return "no connection";

@@ -44,8 +44,8 @@ final class ServiceLog {
     }
 
     /**
-     * Whether this is part of normal work: an object does not exist, a registry asks for a login, or it expects another
-     * part of an upload.
+     * Whether the failure occurs in normal operation: an object does not exist, a registry requests authentication, or
+     * it expects a different range of an upload.
      */
     private static boolean expected(HttpFailure failure, HttpRequest request) {
         return switch (failure.reason()) {

@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Who to be at another system. Immutable; no secret is in {@link Object#toString}. */
+/** Credentials for an external service. Immutable. {@link Object#toString} never includes a secret. */
 public sealed interface ServiceLogin {
 
-    /** The header {@code Authorization}; empty for nobody. */
+    /** The value of the {@code Authorization} header; empty if none is sent. */
     Optional<String> header();
 
-    /** Nobody in particular. */
+    /** No credentials. */
     record Anonymous() implements ServiceLogin {
         @Override
         public Optional<String> header() {
@@ -34,9 +34,9 @@ public sealed interface ServiceLogin {
     }
 
     /**
-     * A token, without what stands around it in a file.
+     * A bearer token. Surrounding whitespace, as found in files, is removed.
      *
-     * @throws IllegalStateException if it cannot be one
+     * @throws IllegalStateException if the token has invalid characters
      */
     record Bearer(String token) implements ServiceLogin {
         public Bearer {
@@ -61,8 +61,8 @@ public sealed interface ServiceLogin {
     }
 
     /**
-     * A token that only gets other tokens, such as {@code az acr login} writes for Docker. It is never sent with a
-     * call.
+     * A refresh token, such as {@code az acr login} stores for Docker. It is only exchanged for access tokens, and is
+     * never sent in the Authorization header.
      */
     record Refresh(String token) implements ServiceLogin {
         @Override

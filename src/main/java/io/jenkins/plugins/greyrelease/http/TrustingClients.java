@@ -9,7 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Clients by what they trust beside the usual authorities: each has a thread of its own, so that systems share them.
+ * Caches one client for each set of additional CA certificates. Each client has its own thread, so systems share
+ * clients.
  *
  * <p>Thread-safe.
  */
@@ -20,7 +21,7 @@ public final class TrustingClients {
     private final Map<String, RetryingClient> opened = new TreeMap<>();
     private Object way = "";
 
-    /** @param builders of clients, each with the proxy to use */
+    /** @param builders supplies client builders that have the proxy configured */
     public TrustingClients(Supplier<HttpClient.Builder> builders, Scheduler scheduler, Ids ids) {
         this.builders = builders;
         this.scheduler = scheduler;
@@ -28,10 +29,10 @@ public final class TrustingClients {
     }
 
     /**
-     * Forgets all of them if systems are reached in another way than before.
+     * Clears the cache if the connection settings have changed.
      *
-     * @param byWay what decides how they are reached, such as a proxy
-     * @return whether it did
+     * @param byWay the connection settings, such as a proxy
+     * @return whether the cache was cleared
      */
     public synchronized boolean forgotten(Object byWay) {
         if (way.equals(byWay)) {
@@ -42,7 +43,7 @@ public final class TrustingClients {
         return true;
     }
 
-    /** @param authority certificates in PEM form; empty: the usual ones alone */
+    /** @param authority additional CA certificates in PEM format; empty to trust only the default CAs */
     public synchronized RetryingClient trusting(Optional<String> authority) {
         return opened.computeIfAbsent(
                 authority.orElse(""),

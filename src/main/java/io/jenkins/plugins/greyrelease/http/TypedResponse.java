@@ -8,7 +8,7 @@ import java.net.http.HttpResponse;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
 
-/** An answer with the body that was wanted of it. */
+/** A response whose body was converted to the type that the caller requested. */
 record TypedResponse<T>(HttpResponse<?> response, T body) implements HttpResponse<T> {
 
     @Override

@@ -1,9 +1,10 @@
 /**
- * Calls to other systems over HTTP, as all of them are made: asynchronous, on a transport and a time that are handed
- * in, tried again where that helps, and with one kind of failure.
+ * The common layer for HTTP calls to external systems. Calls are asynchronous, use an injected transport and clock, are
+ * retried after transient failures, and fail with one exception type.
  *
- * <p>The transport is {@link java.net.http.HttpClient} itself, an abstract class: the JDK's in production (in a Jenkins
- * one that knows Jenkins' proxy), an in-process one in rehearsals. {@link RetryingClient} is one too, around another:
- * it times out and tries again, for all callers, generated clients too. {@link HttpCaller} says what came of a call.
+ * <p>The transport is the abstract class {@link java.net.http.HttpClient}: the JDK's implementation in production (in
+ * Jenkins, with Jenkins' proxy settings), and an in-process implementation in rehearsals. {@link RetryingClient} wraps
+ * a transport and adds timeouts and retries for all callers, including generated clients. {@link HttpCaller} converts
+ * the outcome of a call to a response or a failure.
  */
 package io.jenkins.plugins.greyrelease.http;

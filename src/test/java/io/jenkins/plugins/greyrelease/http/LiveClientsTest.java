@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The JDK's client over TLS: who is trusted, and what is said where nobody vouches. */
+/** Tests the JDK's client over TLS: which servers are trusted, and the error for an untrusted certificate. */
 class LiveClientsTest {
     private static final LiveScheduler SCHEDULER = new LiveScheduler(1, failure -> {});
 

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import okhttp3.tls.HeldCertificate;
 
-/** A stand-in on a port of this machine, over http or https. */
+/** A fake server on a loopback port, over HTTP or HTTPS. */
 public final class LoopbackSite implements AutoCloseable {
     private final HttpServer server;
     private final Optional<String> certificate;
@@ -27,12 +27,12 @@ public final class LoopbackSite implements AutoCloseable {
         server.start();
     }
 
-    /** Over http. */
+    /** Starts an HTTP server. */
     public static LoopbackSite plain(Function<HttpCall, HttpReply> site) throws IOException {
         return new LoopbackSite(HttpServer.create(loopback(), 0), Optional.empty(), site);
     }
 
-    /** Over https, with a certificate that nobody knows yet. */
+    /** Starts an HTTPS server with a new self-signed certificate. */
     public static LoopbackSite secure(Function<HttpCall, HttpReply> site) throws IOException {
         HeldCertificate own = OwnCertificates.server().build();
         HttpsServer server = HttpsServer.create(loopback(), 0);
@@ -44,13 +44,13 @@ public final class LoopbackSite implements AutoCloseable {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     }
 
-    /** Its address, without a slash at its end. */
+    /** The URL, without a trailing slash. */
     public String url() {
         return (certificate.isPresent() ? "https" : "http") + "://127.0.0.1:"
                 + server.getAddress().getPort();
     }
 
-    /** What to trust, in PEM form; empty over http. */
+    /** The certificate to trust, in PEM format; empty for HTTP. */
     public Optional<String> certificate() {
         return certificate;
     }

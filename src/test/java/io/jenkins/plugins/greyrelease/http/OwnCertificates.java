@@ -4,11 +4,11 @@ import javax.net.ssl.SSLContext;
 import okhttp3.tls.HandshakeCertificates;
 import okhttp3.tls.HeldCertificate;
 
-/** Certificates of servers and clients that a test sets up; each is signed by its own key. */
+/** Self-signed certificates for the servers and clients of tests. */
 public final class OwnCertificates {
     private OwnCertificates() {}
 
-    /** For a server on the loopback address, with an elliptic key unless the caller says otherwise. */
+    /** A certificate for a server on the loopback address, with an elliptic-curve key by default. */
     public static HeldCertificate.Builder server() {
         return named("server").addSubjectAlternativeName("127.0.0.1");
     }
@@ -17,7 +17,10 @@ public final class OwnCertificates {
         return new HeldCertificate.Builder().commonName(name);
     }
 
-    /** For a server with this certificate, which accepts those clients if it asks for a certificate. */
+    /**
+     * The TLS context of a server with this certificate. If the server requests client certificates, it accepts the
+     * given ones.
+     */
     public static SSLContext serving(HeldCertificate own, HeldCertificate... clients) {
         HandshakeCertificates.Builder handshake = new HandshakeCertificates.Builder().heldCertificate(own);
         for (HeldCertificate client : clients) {

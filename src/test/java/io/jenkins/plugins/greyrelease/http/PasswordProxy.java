@@ -23,8 +23,8 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
 /**
- * A forward proxy on loopback that lets nobody through without user and password. It reaches ports of this machine
- * only, whatever host it is asked for.
+ * A forward proxy on loopback that requires a user and a password. It connects only to local ports, whatever host is
+ * requested.
  */
 public final class PasswordProxy implements AutoCloseable {
     public static final String USER = "jenkins";
@@ -42,27 +42,28 @@ public final class PasswordProxy implements AutoCloseable {
     private final List<String> passed = new CopyOnWriteArrayList<>();
     private final List<String> refused = new CopyOnWriteArrayList<>();
 
-    /** One that listens. */
+    /** Starts listening. */
     public PasswordProxy() throws IOException {
         threads.execute(this::accept);
     }
 
-    /** Its address. */
     public InetSocketAddress address() {
         return (InetSocketAddress) server.getLocalSocketAddress();
     }
 
-    /** The first lines of the requests that it let through. */
+    /** The request lines of the forwarded requests. */
     public List<String> passed() {
         return passed;
     }
 
-    /** The first lines of the requests that it refused. */
+    /** The request lines of the rejected requests. */
     public List<String> refused() {
         return refused;
     }
 
-    /** Knows who to be here, and nowhere else: as that of Jenkins' proxy does. */
+    /**
+     * An authenticator that has credentials only for the proxy, like the authenticator of Jenkins' proxy configuration.
+     */
     public static Authenticator authenticator() {
         return new Authenticator() {
             @Override
@@ -115,11 +116,11 @@ public final class PasswordProxy implements AutoCloseable {
                 there.getInputStream().transferTo(client.getOutputStream());
             }
         } catch (IOException e) {
-            // one side has hung up, which ends both
+            // One side has closed its connection, which ends both.
         }
     }
 
-    /** For the server itself, and one request for each connection. */
+    /** Rewrites the request head for the origin server, with one request for each connection. */
     private static List<String> forwarded(String[] words, URI target, List<String> head) {
         String path = target.getRawPath() + (target.getRawQuery() == null ? "" : "?" + target.getRawQuery());
         List<String> lines = head.stream()
@@ -136,7 +137,7 @@ public final class PasswordProxy implements AutoCloseable {
         try {
             in.transferTo(there.getOutputStream());
         } catch (IOException e) {
-            // the answer is there, and nobody reads any more
+            // The response is complete, and the connection is closed.
         }
     }
 

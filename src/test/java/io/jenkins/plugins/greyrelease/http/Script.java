@@ -21,36 +21,36 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow.Subscription;
 
-/** A client whose answers are written down beforehand, in virtual time; each comes after ten milliseconds. */
+/** An HTTP client with scripted responses, in virtual time. Each response arrives after ten milliseconds. */
 public final class Script extends AsyncClient {
     private final VirtualTime time;
     private final Deque<Line> lines = new ArrayDeque<>();
     private final List<HttpRequest> asked = new ArrayList<>();
 
-    /** One answer; a failure instead of the end of its body, or, with status 0, instead of all of it. */
+    /** One scripted response. A failure replaces the end of the body or, with status 0, the whole response. */
     private record Line(int status, Map<String, List<String>> headers, byte[] body, Optional<IOException> failure) {}
 
-    /** A client that has nothing to say yet. */
+    /** Creates a client with an empty script. */
     public Script(VirtualTime time) {
         this.time = time;
     }
 
-    /** The next answer. */
+    /** Adds a response. */
     public Script answer(int status, String body, String... headers) {
         return line(status, body.getBytes(StandardCharsets.UTF_8), Optional.empty(), headers);
     }
 
-    /** The next answer, which breaks off after this much of its body. */
+    /** Adds a response that is interrupted after this part of its body. */
     public Script broken(int status, String begun, String... headers) {
         return line(status, begun.getBytes(StandardCharsets.UTF_8), Optional.of(new IOException("EOF")), headers);
     }
 
-    /** The next call fails. */
+    /** Adds a call that fails. */
     public Script failure(IOException failure) {
         return line(0, new byte[0], Optional.of(failure));
     }
 
-    /** The next call is never answered. */
+    /** Adds a call that never gets a response. */
     public Script silence() {
         return line(-1, new byte[0], Optional.empty());
     }
@@ -64,12 +64,12 @@ public final class Script extends AsyncClient {
         return this;
     }
 
-    /** What was asked, in order. */
+    /** The requests, in order. */
     public List<HttpRequest> asked() {
         return asked;
     }
 
-    /** The addresses that were asked, with their methods. */
+    /** The method and URL of each request. */
     public List<String> addresses() {
         return asked.stream().map(each -> each.method() + " " + each.uri()).toList();
     }
@@ -95,7 +95,7 @@ public final class Script extends AsyncClient {
         InProcessResponse.give(request, line.status, headers, handler, reader -> new Body<>(reader, line), answer);
     }
 
-    /** Hands the body over in pieces of three bytes, as they are asked for. */
+    /** Delivers the body on demand, in chunks of three bytes. */
     private final class Body<T> implements Subscription {
         private final BodySubscriber<T> subscriber;
         private final Line line;

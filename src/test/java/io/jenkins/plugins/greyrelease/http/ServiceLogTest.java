@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Levels of log entries about calls to other systems. */
+/** Tests the log levels of calls to external systems. */
 @ResourceLock("loggers")
 class ServiceLogTest {
     private final VirtualTime time = new VirtualTime();
@@ -28,7 +28,7 @@ class ServiceLogTest {
             CompletableFuture<?> answer = by.send("read page 7", request.build());
             time.runUntil(answer::isDone, time.elapsed().plusSeconds(3600));
             assertThat(answer).isDone();
-            // others log at the same time
+            // Other tests log concurrently.
             return String.join(
                     "\n",
                     ears.heard().lines().filter(line -> line.contains("wiki")).toList());
