@@ -3,19 +3,19 @@ package io.jenkins.plugins.greyrelease.image;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
-/** The bytes of a blob, piece by piece: no more of it is in memory than is asked for. One call at a time. */
+/** Reads a blob in chunks, holding only the requested bytes in memory. One call at a time. */
 public interface BlobReader extends AutoCloseable {
 
     /**
-     * The next bytes.
+     * Reads the next bytes.
      *
-     * @param most 1 or more
-     * @return {@code most} bytes, fewer only at the end of the blob, none after it; fails with
+     * @param most at least 1
+     * @return {@code most} bytes, fewer only at the end of the blob, and none after the end; fails with
      *     {@link io.jenkins.plugins.greyrelease.http.HttpFailure}
      */
     CompletableFuture<ByteBuffer> next(int most);
 
-    /** Ends a reading that is not wanted any more; harmless at its end. */
+    /** Aborts the read. Has no effect if the blob was read to the end. */
     @Override
     void close();
 }

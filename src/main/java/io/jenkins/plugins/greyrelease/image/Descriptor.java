@@ -4,13 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a manifest says of something it refers to.
+ * An OCI descriptor: a reference from a manifest to a blob or another manifest.
  *
- * @param mediaType its kind
- * @param digest of its bytes
- * @param size bytes
- * @param platform where it is an image of a list
- * @param urls where else it is
+ * @param size in bytes
+ * @param platform present for an entry of an index
+ * @param urls alternative download locations
  */
 public record Descriptor(String mediaType, Digest digest, long size, Optional<Platform> platform, List<String> urls) {
 
@@ -22,14 +20,14 @@ public record Descriptor(String mediaType, Digest digest, long size, Optional<Pl
     }
 
     /**
-     * Whether it is a layer that registries need not have, such as those of Windows: of a kind for that, with an
-     * address of its own. Layers of other kinds are in registries, whatever addresses they name.
+     * Whether this is a foreign (non-distributable) layer with its own URL, such as a Windows base layer. Registries
+     * need not store those. They store layers of all other media types, even if these have URLs.
      */
     public boolean elsewhere() {
         return !urls.isEmpty() && (mediaType.contains(".nondistributable.") || mediaType.contains(".foreign."));
     }
 
-    /** A descriptor of bytes and nothing more. */
+    /** A descriptor without platform and URLs. */
     public static Descriptor of(String mediaType, Digest digest, long size) {
         return new Descriptor(mediaType, digest, size, Optional.empty(), List.of());
     }

@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * What content is known by: the hash of its bytes. Immutable.
+ * A content digest. Immutable.
  *
  * @param algorithm {@code sha256} or {@code sha512}
  * @param hex 64 or 128 lower-case hex digits
@@ -23,37 +23,36 @@ public record Digest(String algorithm, String hex) {
     }
 
     /**
-     * Reads {@code sha256:…}.
+     * Parses {@code sha256:…}.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the text is not a valid digest
      */
     public static Digest of(String text) {
         int colon = text.indexOf(':');
         return new Digest(text.substring(0, Math.max(0, colon)), text.substring(colon + 1));
     }
 
-    /** Whether {@link #of} would read it. */
+    /** Whether the text is a valid digest. */
     public static boolean is(String text) {
         return SHAPE.matcher(text).matches();
     }
 
-    /** The SHA-256 of some bytes. */
     public static Digest sha256(byte[] bytes) {
         return new Digest(
                 "sha256", HexFormat.of().formatHex(Hashes.digest("SHA-256").digest(bytes)));
     }
 
-    /** A fresh computation of this digest's algorithm. */
+    /** A new {@code MessageDigest} for this digest's algorithm. */
     public MessageDigest computation() {
         return Hashes.digest(algorithm.equals("sha256") ? "SHA-256" : "SHA-512");
     }
 
-    /** Whether a finished computation gave this digest. */
+    /** Completes the computation and compares its result with this digest. */
     public boolean equalTo(MessageDigest computed) {
         return hex.equals(HexFormat.of().formatHex(computed.digest()));
     }
 
-    /** The first twelve hex digits, for tables and progress. */
+    /** The first twelve hex digits, for tables and progress messages. */
     public String shown() {
         return hex.substring(0, SHORT);
     }

@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Which folders, links and files images have. It is in no document: every layer is read once, and none of it is kept
- * but names. Trees are known by the digests of their layers, which are checked, so that no registry can answer for
- * another one.
+ * Caches the directories, links and files of images. No manifest lists them, so every layer is read once, and only the
+ * names are kept. Trees are keyed by the verified digests of their layers, so one registry cannot poison the cache for
+ * another.
  *
  * <p>Thread-safe; nothing blocks.
  */
 public final class FileTrees {
-    /** So many names are kept at most, some 30 MB: those of a dozen usual base images. */
+    /** The cache limit: about 30 MB, enough for a dozen typical base images. */
     private static final int MOST_NAMES = 250_000;
 
     private static final int PIECE = 256 * 1024;
@@ -29,10 +29,10 @@ public final class FileTrees {
     private final Map<List<Digest>, CompletableFuture<FileTree>> known = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
-     * What an image has.
+     * The file tree of an image.
      *
-     * @param layers from the lowest to the uppermost; those with addresses of their own are passed over
-     * @return not to be changed; fails with {@link HttpFailure}
+     * @param layers from bottom to top; foreign layers are skipped
+     * @return a tree that must not be modified; fails with {@link HttpFailure}
      */
     public CompletableFuture<FileTree> of(Registry registry, String repository, List<Descriptor> layers) {
         List<Descriptor> own =
@@ -79,7 +79,7 @@ public final class FileTrees {
         }
     }
 
-    /** What was not used for longest goes first. */
+    /** Evicts the least recently used trees first. */
     private void forget(List<Digest> newest) {
         int names = known.values().stream().mapToInt(FileTrees::size).sum();
         Iterator<Map.Entry<List<Digest>, CompletableFuture<FileTree>>> oldest =
@@ -97,7 +97,7 @@ public final class FileTrees {
         return tree.isDone() && !tree.isCompletedExceptionally() ? tree.join().size() : 0;
     }
 
-    /** One layer on its way. */
+    /** The read of one layer. */
     private static final class Reading {
         private final Registry registry;
         private final String repository;
@@ -125,7 +125,10 @@ public final class FileTrees {
             return result;
         }
 
-        /** What is there already is taken at once, however much it is: no call stands on the one before. */
+        /**
+         * Consumes chunks that are already available in a loop rather than recursively, so that the stack does not
+         * grow.
+         */
         private void readOn() {
             while (!result.isDone()) {
                 CompletableFuture<ByteBuffer> next = bytes.next(PIECE);

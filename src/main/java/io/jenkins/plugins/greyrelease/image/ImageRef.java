@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where an image is, in the words of a Deployment: {@code harbor.example/shop/cart:1.2@sha256:…}. Immutable.
+ * An image reference as it appears in a Deployment: {@code harbor.example/shop/cart:1.2@sha256:…}. Immutable.
  *
- * @param registry host, with a port where it is not the usual one; {@code docker.io} where none was given, as a kubelet
- *     takes it
- * @param repository path in the registry
- * @param tag may be moved; of no weight beside a digest
- * @param digest says exactly which image
+ * @param registry the host, with a port unless it is the default; {@code docker.io} if none was given, as for the
+ *     kubelet
+ * @param repository the path in the registry
+ * @param tag mutable; ignored if there is a digest
+ * @param digest identifies the image exactly
  */
 public record ImageRef(String registry, String repository, Optional<String> tag, Optional<Digest> digest) {
     private static final String USUAL_REGISTRY = "docker.io";
@@ -36,12 +36,12 @@ public record ImageRef(String registry, String repository, Optional<String> tag,
     }
 
     /**
-     * Reads a reference as container runtimes do: the part before the first slash is the registry if it has a dot, a
-     * colon or an upper-case letter or is {@code localhost}; a single name belongs to {@code library}.
+     * Parses a reference as container runtimes do. The part before the first slash is the registry if it has a dot, a
+     * colon or an upper-case letter, or is {@code localhost}. A single name belongs to {@code library}.
      *
      * <p>Example: {@code cart:2} is {@code docker.io/library/cart:2}.
      *
-     * @throws IllegalArgumentException if it is none; the message says why
+     * @throws IllegalArgumentException if the reference is not valid
      */
     public static ImageRef of(String text) {
         String rest = text;
@@ -97,22 +97,22 @@ public record ImageRef(String registry, String repository, Optional<String> tag,
         }
     }
 
-    /** What to ask the registry for: the digest, else the tag, else {@code latest}. */
+    /** The reference to request from the registry: the digest, else the tag, else {@code latest}. */
     public String reference() {
         return digest.map(Digest::toString).orElseGet(() -> tag.orElse("latest"));
     }
 
-    /** The same image, exactly: by digest, with the tag kept for people. */
+    /** Pins the image to a digest. The tag is kept for readability. */
     public ImageRef at(Digest exact) {
         return new ImageRef(registry, repository, tag, Optional.of(exact));
     }
 
-    /** The same in another registry. */
+    /** The same reference in another registry. */
     public ImageRef in(String otherRegistry) {
         return new ImageRef(otherRegistry, repository, tag, digest);
     }
 
-    /** The text that {@link #of} reads. */
+    /** The format that {@link #of} parses. */
     @Override
     public String toString() {
         return registry + "/" + repository + tag.map(each -> ":" + each).orElse("")

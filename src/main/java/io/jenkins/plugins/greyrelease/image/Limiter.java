@@ -12,18 +12,18 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Lets only so many things be under way at once; the others wait in the order they came, without a thread.
+ * Limits the number of concurrent asynchronous tasks. Other tasks wait in FIFO order without holding a thread.
  *
- * <p>Thread-safe. However many end at once where they begin, the stack does not grow.
+ * <p>Thread-safe. The stack does not grow, however many tasks complete synchronously.
  */
 public final class Limiter {
     private final Queue<Runnable> waiting = new ArrayDeque<>();
-    /** Calls to begin what may begin that have not been answered; above 0: somebody is at it. */
+    /** The number of unhandled requests to start queued tasks. Above 0, a thread is draining the queue. */
     private final AtomicInteger calls = new AtomicInteger();
 
     private int free;
 
-    /** @param permits 1 or more */
+    /** @param permits at least 1 */
     public Limiter(int permits) {
         if (permits < 1) {
             throw new IllegalArgumentException("at least one thing must be allowed at a time, not " + permits);
@@ -32,10 +32,10 @@ public final class Limiter {
     }
 
     /**
-     * Begins something, now or when it is its turn; what throws instead of beginning has failed.
+     * Starts a task as soon as a permit is free. An exception thrown by the supplier counts as a failure of the task.
      *
-     * @return its result; if the caller ends this with a failure, what is under way ends with it, and what has not
-     *     begun never begins
+     * @return the task's result. If the caller completes this future exceptionally, a running task fails too, and a
+     *     queued task never starts
      */
     public <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> something) {
         CompletableFuture<T> result = new CompletableFuture<>();
@@ -61,7 +61,10 @@ public final class Limiter {
         return result;
     }
 
-    /** The results of all, in order; fails with the first failure once all have ended. */
+    /**
+     * Runs a task for each item and returns the results in order. Fails with the first failure after all tasks have
+     * ended.
+     */
     public <I, T> CompletableFuture<List<T>> all(Collection<I> items, Function<I, CompletableFuture<T>> each) {
         return Futures.all(
                 items.stream().map(item -> run(() -> each.apply(item))).toList());
@@ -74,7 +77,7 @@ public final class Limiter {
         beginAll();
     }
 
-    /** Whoever comes while somebody is at it leaves the rest to them. */
+    /** Starts queued tasks. If another call is already draining the queue, that call does the work. */
     private void beginAll() {
         if (calls.getAndIncrement() > 0) {
             return;

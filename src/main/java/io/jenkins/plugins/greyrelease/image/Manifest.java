@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A manifest, byte for byte as the registry has it: written anew, it would have another digest. Immutable.
+ * A manifest with the exact bytes that the registry stores, because serializing it again would change its digest.
+ * Immutable.
  */
 public final class Manifest {
     private final String mediaType;
@@ -42,10 +43,10 @@ public final class Manifest {
     }
 
     /**
-     * Reads a manifest.
+     * Parses a manifest.
      *
-     * @param mediaType as the registry says, without parameters
-     * @throws IllegalArgumentException if it is none of the kinds of {@link MediaTypes}; the message says why
+     * @param mediaType as the registry reports it, without parameters
+     * @throws IllegalArgumentException if the type is not one of {@link MediaTypes}, or the manifest is not valid
      */
     public static Manifest of(String mediaType, byte[] bytes) {
         if (!MediaTypes.MANIFESTS.contains(mediaType)) {
@@ -59,42 +60,42 @@ public final class Manifest {
         }
     }
 
-    /** Its kind, one of {@link MediaTypes}. */
+    /** One of {@link MediaTypes}. */
     public String mediaType() {
         return mediaType;
     }
 
-    /** Its bytes, a copy. */
+    /** A copy of the bytes. */
     public byte[] bytes() {
         return bytes.clone();
     }
 
-    /** The SHA-256 of its bytes. */
+    /** The SHA-256 of the bytes. */
     public Digest digest() {
         return digest;
     }
 
-    /** What another manifest would say of this one. */
+    /** The descriptor by which another manifest refers to this manifest. */
     public Descriptor descriptor() {
         return Descriptor.of(mediaType, digest, bytes.length);
     }
 
-    /** Whether it lists images of several platforms. */
+    /** Whether this is an index, which lists images for several platforms. */
     public boolean isIndex() {
         return MediaTypes.isIndex(mediaType);
     }
 
-    /** The images of a list; empty for an image. */
+    /** The images of an index; empty for an image. */
     public List<Descriptor> manifests() {
         return manifests;
     }
 
-    /** Configuration and layers of an image, in this order; empty for a list. */
+    /** The configuration and layers of an image, in this order; empty for an index. */
     public List<Descriptor> blobs() {
         return blobs;
     }
 
-    /** Its annotations, in order. */
+    /** The annotations, in order. */
     public Map<String, String> annotations() {
         return annotations;
     }
@@ -104,7 +105,7 @@ public final class Manifest {
         return subject;
     }
 
-    /** Its purpose: what it says itself, or the kind of its configuration. */
+    /** The {@code artifactType} field, or else the media type of the configuration. */
     public String artifactType() {
         return artifactType;
     }

@@ -2,13 +2,13 @@ package io.jenkins.plugins.greyrelease.image;
 
 import java.util.Optional;
 
-/** What an image runs on, such as {@code linux/arm64/v8}. */
+/** The platform of an image, such as {@code linux/arm64/v8}. */
 public record Platform(String os, String architecture, Optional<String> variant) {
 
     /**
-     * Reads {@code os/architecture} or {@code os/architecture/variant}.
+     * Parses {@code os/architecture} or {@code os/architecture/variant}.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the text has neither format
      */
     public static Platform of(String text) {
         String[] parts = text.split("/", -1);

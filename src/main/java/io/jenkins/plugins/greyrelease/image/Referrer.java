@@ -3,11 +3,10 @@ package io.jenkins.plugins.greyrelease.image;
 import java.util.Optional;
 
 /**
- * Something that refers to a manifest.
+ * An artifact that refers to a manifest.
  *
- * @param descriptor what it is
- * @param artifactType its purpose, such as {@code application/vnd.cncf.notary.signature}; empty: not said
- * @param tag its own tag, if it is found by that and not by what it refers to
+ * @param artifactType such as {@code application/vnd.cncf.notary.signature}; empty if not specified
+ * @param tag the artifact's own tag, if it is found by tag rather than by subject
  */
 public record Referrer(Descriptor descriptor, String artifactType, Optional<String> tag) {
     private static final String COSIGN = "application/vnd.dev.cosign.artifact.sig.v1+json";
@@ -17,11 +16,9 @@ public record Referrer(Descriptor descriptor, String artifactType, Optional<Stri
         return subject.algorithm() + "-" + subject.hex() + ".sig";
     }
 
-    /**
-     * The tag under which clients keep the list of what refers to a manifest, where a registry has no referrers API.
-     */
+    /** The tag under which clients keep the referrers of a manifest if the registry has no referrers API. */
     public static String listTag(Digest subject) {
-        // the specification cuts long digests off
+        // The specification truncates long digests.
         return subject.algorithm() + "-" + subject.hex().substring(0, 64);
     }
 

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The registries of a fleet, each with the way to it, in the order they are configured. Immutable. */
+/** The registries of a fleet and their clients, in configuration order. Immutable. */
 public final class Registries {
     /** No registries. */
     public static final Registries NONE = new Registries(List.of(), host -> Optional.empty());
@@ -22,16 +22,16 @@ public final class Registries {
     private final BiFunction<Member, String, Member> accounts;
     private final FileTrees trees;
 
-    /** Registries at which everybody is who is configured there. */
+    /** Creates registries that always use their configured credentials. */
     public Registries(List<Member> members, Function<String, Optional<Registry>> others) {
         this(members, others, (member, credentials) -> member);
     }
 
     /**
-     * @param members in order, names unique
-     * @param others the way to the registry at a host that is not configured, such as {@code docker.io} for base
-     *     images; empty: there is none
-     * @param accounts the way to a configured one with other credentials, by their id
+     * @param members in order, with unique names
+     * @param others returns a client for a host that is not configured, such as {@code docker.io} for base images, or
+     *     empty if there is none
+     * @param accounts returns a configured registry with other credentials, given their id
      */
     public Registries(
             List<Member> members,
@@ -40,7 +40,7 @@ public final class Registries {
         this(members, others, accounts, new FileTrees());
     }
 
-    /** @param trees what is known of the images in them */
+    /** @param trees the cache of the images' file trees */
     public Registries(
             List<Member> members,
             Function<String, Optional<Registry>> others,
@@ -53,23 +53,23 @@ public final class Registries {
     }
 
     /**
-     * One registry: what is configured of it, and the ways to it.
+     * One registry's configuration and clients.
      *
-     * @param registry the distribution protocol
-     * @param client for what else the same server speaks, such as Harbor's own API
-     * @param login who to be there; asked for whenever it is needed, since it may change
+     * @param registry the client for the distribution protocol
+     * @param client for other APIs of the same server, such as Harbor's
+     * @param login supplies the credentials for each use, because they may change
      */
     public record Member(RegistrySpec spec, Registry registry, RetryingClient client, Supplier<ServiceLogin> login) {
-        /** The name it is configured by. */
+        /** The configured name. */
         public String name() {
             return spec.name();
         }
     }
 
     /**
-     * The same registries for somebody who wants to know why they take so long.
+     * Returns the same registries with a listener for retries.
      *
-     * @param listener told as {@link Registry#telling} says, with the name of the registry before it
+     * @param listener receives the name of the registry and the reason, see {@link Registry#telling}
      */
     public Registries telling(BiConsumer<String, String> listener) {
         return new Registries(
@@ -86,35 +86,35 @@ public final class Registries {
                 member.spec(), member.registry().telling(own), member.client().telling(own), member.login());
     }
 
-    /** All of them, in order. */
+    /** All registries, in configuration order. */
     public List<Member> all() {
         return members;
     }
 
-    /** The way to one of them as somebody else, by the id of the credentials. */
+    /** Returns the registry with other credentials, given their id. */
     public Member as(String credentials, Member member) {
         return accounts.apply(member, credentials);
     }
 
-    /** What is configured of each. */
+    /** The configuration of each registry. */
     public List<RegistrySpec> specs() {
         return members.stream().map(Member::spec).toList();
     }
 
-    /** What is in the images that they have. */
+    /** The cache of the images' file trees. */
     public FileTrees trees() {
         return trees;
     }
 
-    /** The one of this name, if there is one. */
+    /** The registry with this name, if there is one. */
     public Optional<Member> find(String name) {
         return members.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
     /**
-     * The one of this name.
+     * The registry with this name.
      *
-     * @throws IllegalArgumentException if there is none; the message says which there are
+     * @throws IllegalArgumentException if there is none; the message lists the configured names
      */
     public Member byName(String name) {
         List<String> known = members.stream().map(Member::name).toList();
@@ -124,19 +124,19 @@ public final class Registries {
                         + (known.isEmpty() ? "; none is configured" : "; there are " + String.join(", ", known))));
     }
 
-    /** The one that image references with this host mean, if it is configured. */
+    /** The configured registry for the host of an image reference, if there is one. */
     public Optional<Member> byHost(String host) {
         return members.stream()
                 .filter(each -> each.spec().host().equalsIgnoreCase(host))
                 .findFirst();
     }
 
-    /** The way to the registry of an image, configured or not, if there is one. */
+    /** A client for the registry of an image, whether or not it is configured; empty if there is none. */
     public Optional<Registry> reach(ImageRef image) {
         return byHost(image.registry()).map(Member::registry).or(() -> others.apply(image.registry()));
     }
 
-    /** The first one that serves this data centre. */
+    /** The first registry that serves this data centre. */
     public Optional<Member> ofIdc(String idc) {
         return members.stream().filter(each -> each.spec().idc().equals(idc)).findFirst();
     }

@@ -8,64 +8,64 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The port to one registry: what is done with it, however it is reached.
+ * The operations on one registry, independent of the transport.
  *
  * <p>A {@code repository} is a path without the registry's host, such as {@code shop/cart}; a {@code reference} is a
  * tag or a digest. All futures fail with {@link io.jenkins.plugins.greyrelease.http.HttpFailure}, which names the
- * registry and what was being done. Thread-safe; nothing blocks.
+ * registry and the action. Thread-safe; nothing blocks.
  */
 public interface Registry {
 
-    /** The name it is configured by. */
+    /** The configured name. */
     String name();
 
     /**
-     * The same registry for somebody who wants to know why it takes so long.
+     * Returns the same registry with a listener for retries.
      *
-     * @param listener told in a few words, on any thread, each time that the registry refuses something, or does not
-     *     answer, and is asked again
+     * @param listener receives a short reason, on any thread, each time that a request is retried after an error or a
+     *     timeout
      */
     default Registry telling(Consumer<String> listener) {
         return this;
     }
 
-    /** Whether it answers, speaks the protocol, and believes who we are. */
+    /** Checks that the registry is reachable, supports the protocol, and accepts the credentials. */
     CompletableFuture<Void> ping();
 
     /**
-     * A login for somebody else.
+     * Temporary credentials to hand to another client.
      *
-     * @param token allows nothing but what was asked for
-     * @param lasts how long it is good for
+     * @param token grants only the requested access
+     * @param lasts how long the token is valid
      */
     record Pass(ServiceLogin.Bearer token, Duration lasts) {}
 
     /**
-     * Makes one that allows to read these repositories, and to write the first of them if that is wanted.
+     * Requests a token that can pull from these repositories, and optionally push to the first of them.
      *
      * @param repositories one or more
-     * @return empty: it gives no tokens, or we are nobody in particular or have one token for everything
+     * @return empty if the registry issues no tokens, or if access is anonymous or uses one fixed token
      */
     default CompletableFuture<Optional<Pass>> pass(List<String> repositories, boolean push) {
         return CompletableFuture.completedFuture(Optional.empty());
     }
 
     /**
-     * What a tag or digest stands for now, without reading it.
+     * Resolves a tag or digest without downloading the manifest.
      *
      * @return empty if there is no such manifest, or no such repository
      */
     CompletableFuture<Optional<Descriptor>> resolve(String repository, String reference);
 
     /**
-     * What a registry has.
+     * A manifest that a registry stores.
      *
-     * @param barred why nobody may pull it yet, in the registry's words; empty: it can be pulled
+     * @param barred the registry's message if a policy prevents pulling the image; empty if it can be pulled
      */
     record Stored(Digest digest, Optional<String> barred) {}
 
     /**
-     * What a tag or digest stands for now, though a policy of the registry may let nobody pull it.
+     * Resolves a tag or digest, even if a policy of the registry prevents pulling the image.
      *
      * @return empty if there is no such manifest, or no such repository
      */
@@ -74,46 +74,48 @@ public interface Registry {
                 .thenApply(found -> found.map(each -> new Stored(each.digest(), Optional.empty())));
     }
 
-    /** Reads a manifest; where the reference is a digest, its bytes have been checked against it. */
+    /** Reads a manifest. If the reference is a digest, the bytes are verified against it. */
     CompletableFuture<Manifest> manifest(String repository, String reference);
 
     /**
-     * Writes a manifest, byte for byte; its blobs have to be there. One that refers to another manifest is found by
-     * {@link #referrers} afterwards.
+     * Writes a manifest, byte for byte; its blobs must already exist. If the manifest has a subject, {@link #referrers}
+     * finds it afterwards.
      *
-     * @param reference its digest, or a tag that is to stand for it from now on
+     * @param reference the manifest's digest, or a tag to point to it
      */
     CompletableFuture<Void> put(String repository, String reference, Manifest manifest);
 
-    /** Whether a blob is there. */
+    /** Whether the repository has the blob. */
     CompletableFuture<Boolean> has(String repository, Digest blob);
 
-    /** A blob to be read. It is not checked against its digest: who reads it to the end can. */
+    /** A source for reading a blob. The bytes are not verified; a caller that reads them all can check the digest. */
     BlobSource blob(String repository, Digest blob);
 
-    /** Makes a blob of another repository one of this; false: refused, so it has to be uploaded. */
+    /**
+     * Mounts a blob from another repository. Returns false if the registry declines, in which case the blob has to be
+     * uploaded.
+     */
     CompletableFuture<Boolean> mount(String repository, Digest blob, String from);
 
     /**
-     * Repositories of it that hold a blob as far as {@link #held} has told, the latest first: where it can be mounted
-     * from. Not all that do, and perhaps some that do not any more.
+     * The repositories from which a blob may be mounted, as recorded by {@link #held}, the most recent first. The list
+     * may be incomplete or outdated.
      */
     default List<String> holders(Digest blob) {
         return List.of();
     }
 
-    /** Notes whether a repository of it holds a blob that others may want to mount. */
+    /** Records whether a repository has a blob, for later mounts. */
     default void held(String repository, Digest blob, boolean holds) {
-        // who remembers nothing answers with no holders
+        // The default records nothing, so holders() is always empty.
     }
 
     /**
-     * Uploads a blob that is not there yet, in chunks; goes on where it was cut. What was read is checked against the
-     * digest before the upload is ended, and by the registry again.
+     * Uploads a missing blob in chunks, and resumes after an interruption. The bytes are checked against the digest
+     * before the upload is completed, and again by the registry.
      *
-     * @param blob its digest and size
-     * @param source opened once, and again after each cut
-     * @param listener told on any thread
+     * @param source opened once, and again after each interruption
+     * @param listener called on any thread
      */
     CompletableFuture<Void> upload(String repository, Descriptor blob, BlobSource source, UploadListener listener);
 
@@ -121,8 +123,8 @@ public interface Registry {
     CompletableFuture<List<String>> tags(String repository);
 
     /**
-     * What refers to a manifest: signatures, attestations, bills of materials. Asks the referrers API and, where there
-     * is none, the tag that stands in for it.
+     * The artifacts that refer to a manifest: signatures, attestations and SBOMs. Uses the referrers API, or the
+     * fallback tag if the registry lacks that API.
      */
     CompletableFuture<List<Referrer>> referrers(String repository, Digest subject);
 }

@@ -10,13 +10,14 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * Reads which image a signature is for; pure. It does not check who signed: that is for those who run the image.
+ * Determines which image a signature is for. Pure. It does not verify the signer; that is left to the systems that run
+ * the image.
  *
- * <p>Formats: cosign's {@code specs/SIGNATURE_SPEC.md} and {@code BUNDLE_SPEC.md}; Notary Project's {@code
- * specs/signature-specification.md}, whose payload is the same in both envelopes.
+ * <p>Formats: cosign's {@code specs/SIGNATURE_SPEC.md} and {@code BUNDLE_SPEC.md}; Notary Project's
+ * {@code specs/signature-specification.md}, whose payload is the same in both envelopes.
  */
 public final class SignedImage {
-    /** What cosign signs an image with, in a bundle; any other type is an attestation about it. */
+    /** The predicate type of an image signature in a cosign bundle. Any other type is an attestation. */
     private static final String COSIGN_SIGNS = "https://sigstore.dev/cosign/sign/v1";
 
     private static final String SIMPLE = "application/vnd.dev.cosign.simplesigning.v1+json";
@@ -27,7 +28,7 @@ public final class SignedImage {
 
     private SignedImage() {}
 
-    /** Whether layers of this kind can be signatures. */
+    /** Whether layers of this media type can be signatures. */
     public static boolean known(String mediaType) {
         return mediaType.equals(SIMPLE)
                 || mediaType.startsWith(BUNDLE)
@@ -36,9 +37,9 @@ public final class SignedImage {
     }
 
     /**
-     * Whether a layer signs an image.
+     * Whether a layer is a signature of the image.
      *
-     * @param mediaType a {@link #known} one
+     * @param mediaType a type that {@link #known} accepts
      */
     public static boolean is(Digest image, String mediaType, byte[] layer) {
         try {
@@ -57,7 +58,7 @@ public final class SignedImage {
             }
             return names(image, inside(layer).at("/targetArtifact/digest"));
         } catch (IOException | IllegalArgumentException e) {
-            // neither JSON nor Base64: whatever it is, it does not sign this image
+            // A layer with invalid JSON or Base64 is not a signature of this image.
             return false;
         }
     }
@@ -85,7 +86,7 @@ public final class SignedImage {
                         .equals(image.hex()));
     }
 
-    /** COSE is binary, and has the payload in it as the JSON text that was signed. */
+    /** Extracts the payload from a COSE envelope, which is binary but contains the signed JSON text verbatim. */
     private static JsonNode inside(byte[] envelope) throws IOException {
         int start = new String(envelope, StandardCharsets.ISO_8859_1).indexOf(NOTARY_PAYLOAD);
         if (start < 0) {

@@ -8,16 +8,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * A blob that is read from streams, such as a file's, on threads that may block.
+ * A blob that is read from blocking streams, such as those of a file.
  *
- * @param opener called for each opening
- * @param executor where streams are read; its threads may block
+ * @param executor runs the reads; its threads may block
  */
 public record StreamSource(Opener opener, Executor executor) implements BlobSource {
-    /** Opens the stream anew, each time from its beginning. */
+    /** Opens a new stream at the start of the blob. */
     @FunctionalInterface
     public interface Opener {
-        /** Opens it. */
         InputStream open() throws IOException;
     }
 

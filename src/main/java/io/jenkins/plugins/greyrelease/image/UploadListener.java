@@ -1,15 +1,15 @@
 package io.jenkins.plugins.greyrelease.image;
 
-/** Hears how an upload goes. */
+/** Receives the progress of an upload. */
 @FunctionalInterface
 public interface UploadListener {
-    /** Hears of nothing. */
+    /** Ignores all progress. */
     UploadListener NONE = bytes -> {};
 
     /**
-     * More bytes have arrived at the registry.
+     * Called when more bytes have arrived at the registry.
      *
-     * @param bytes how many since the last call; negative where the registry has lost some of them
+     * @param bytes the number since the last call; negative if the registry has lost bytes
      */
     void arrived(long bytes);
 }

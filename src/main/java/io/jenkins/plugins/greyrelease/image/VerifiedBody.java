@@ -5,8 +5,8 @@ import java.security.MessageDigest;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reads a blob and checks it against its digest and size. Parts may be read again from any place that was reached; each
- * byte is hashed once. One call at a time.
+ * Reads a blob and checks it against its digest and size. The read may be restarted at any offset that it has already
+ * reached; each byte is hashed once. One call at a time.
  */
 public final class VerifiedBody {
     private final Descriptor blob;
@@ -23,7 +23,7 @@ public final class VerifiedBody {
         this.computed = blob.digest().computation();
     }
 
-    /** The bytes are not those of the digest. */
+    /** The bytes do not match the digest. */
     public static final class WrongBytesException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -32,7 +32,7 @@ public final class VerifiedBody {
         }
     }
 
-    /** How far it has been read at most. */
+    /** The highest offset that has been read. */
     public long reached() {
         return hashed;
     }

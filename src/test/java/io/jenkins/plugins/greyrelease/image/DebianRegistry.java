@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 
-/** A real registry, that of Debian's package {@code docker-registry}, as a process of its own on loopback. */
+/** A real registry from Debian's {@code docker-registry} package, run as a separate process on loopback. */
 public final class DebianRegistry implements AutoCloseable {
     public static final String USER = "robot";
     public static final String PASSWORD = "s3cret-of-the-robot";
@@ -36,7 +36,7 @@ public final class DebianRegistry implements AutoCloseable {
         this.port = port;
     }
 
-    /** The programs that are not on the path. */
+    /** The required programs that are not on the PATH. */
     private static List<String> missing() {
         return Stream.of("docker-registry", "skopeo")
                 .filter(program -> Stream.of(System.getenv("PATH").split(File.pathSeparator))
@@ -44,7 +44,7 @@ public final class DebianRegistry implements AutoCloseable {
                 .toList();
     }
 
-    /** Skips a test, and says so, where they are not installed. */
+    /** Skips a test with a message if the required programs are not installed. */
     public static void orSkip(Class<?> test) {
         List<String> missing = missing();
         if (!missing.isEmpty()) {
@@ -56,9 +56,9 @@ public final class DebianRegistry implements AutoCloseable {
     }
 
     /**
-     * Starts one and waits until it listens.
+     * Starts a registry and waits until it listens.
      *
-     * @param folder for its configuration, log and images
+     * @param folder the directory for its configuration, log and images
      */
     public static DebianRegistry start(Path folder) throws IOException {
         int port;
@@ -91,12 +91,12 @@ public final class DebianRegistry implements AutoCloseable {
         throw new IOException("docker-registry does not listen: " + Files.readString(log.toPath()));
     }
 
-    /** As image references begin with it. */
+    /** The host and port for image references. */
     public String host() {
         return "127.0.0.1:" + port;
     }
 
-    /** Us, in front of it. */
+    /** The production client for this registry. */
     public Registry client(String name, HttpClient through, Scheduler scheduler, String password, int chunk) {
         return new DistributionRegistry(
                 name,
@@ -106,7 +106,7 @@ public final class DebianRegistry implements AutoCloseable {
                 chunk);
     }
 
-    /** What skopeo says of something in this registry. */
+    /** Runs a skopeo command and returns its output. */
     public String skopeo(String... words) throws IOException, InterruptedException {
         Process asked = new ProcessBuilder(words).redirectErrorStream(true).start();
         String said = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

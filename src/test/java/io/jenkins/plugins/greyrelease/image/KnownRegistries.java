@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Stand-ins that answer as registries do that differ from Harbor; each says where that stands. */
+/** Fakes of registries that behave differently from Harbor. Each cites the source for its behaviour. */
 public final class KnownRegistries {
     private static final String SECRET = "s3cret-of-the-account";
     private static final int MIB = 1 << 20;
@@ -26,17 +26,15 @@ public final class KnownRegistries {
     }
 
     /**
-     * One of them.
+     * One fake registry.
      *
-     * @param there what is in it
-     * @param url as it is configured
-     * @param login who we are there
+     * @param url the URL as a user would configure it
      */
     public record Known(StandInRegistry there, String url, ServiceLogin login) {}
 
     /**
-     * CNCF Distribution: it has no referrers API, and its router knows no such path (distribution/distribution 0d6b721,
-     * registry/api/v2/descriptors.go).
+     * CNCF Distribution has no referrers API, and its router returns a plain 404 for that path
+     * (distribution/distribution 0d6b721, registry/api/v2/descriptors.go).
      */
     public static final Manner DISTRIBUTION = (call, usual) -> call.path().contains("/referrers/")
             ? HttpReply.of(404, "text/plain; charset=utf-8", "404 page not found\n".getBytes(StandardCharsets.UTF_8))
@@ -73,8 +71,8 @@ public final class KnownRegistries {
 
     /**
      * Google: "does not support Docker chunked uploads" (cloud.google.com/artifact-registry/docs/reference/docker-api).
-     * What it answers to a chunk is said nowhere; here it is the specification's answer of a registry that does not
-     * know a method.
+     * Its response to a chunk is not documented, so the fake returns the specification's response for an unsupported
+     * method.
      */
     public Known google() {
         Setup google = known("google", "https://europe-docker.pkg.dev", "_json_key");
@@ -85,8 +83,9 @@ public final class KnownRegistries {
     }
 
     /**
-     * Amazon: user AWS with a token of twelve hours as password (docs.aws.amazon.com, registry_auth); the {@code Range}
-     * of its answers stays at the end of the first chunk, though it has all of them (aws/containers-roadmap#2831).
+     * Amazon: the user is AWS, and the password is a token that lasts twelve hours (docs.aws.amazon.com,
+     * registry_auth). The {@code Range} in its responses stays at the end of the first chunk, although it stores all
+     * chunks (aws/containers-roadmap#2831).
      */
     public Known amazon() {
         Setup ecr = known("ecr", "https://123456789012.dkr.ecr.eu-west-1.amazonaws.com", "AWS");
@@ -105,8 +104,8 @@ public final class KnownRegistries {
     }
 
     /**
-     * Azure: whoever came by 'az acr login' has a refresh token, which gets others by POST
-     * (azure.github.io/acr/AAD-OAuth); blobs come from storage accounts (learn.microsoft.com,
+     * Azure: 'az acr login' stores a refresh token, which is exchanged for access tokens by POST
+     * (azure.github.io/acr/AAD-OAuth). Blobs are served from storage accounts (learn.microsoft.com,
      * container-registry-endpoint-reference).
      */
     public Known azure() {
@@ -118,8 +117,8 @@ public final class KnownRegistries {
     }
 
     /**
-     * Quay (quay/quay 0186375, endpoints/v2/blob.py): blobs from its storage; asked how much of an upload has arrived,
-     * it counts one too many for an inclusive end, and names no address. Its referrers API is off unless configured.
+     * Quay (quay/quay 0186375, endpoints/v2/blob.py): blobs are served from its storage. Its upload status has an
+     * exclusive range end instead of an inclusive one, and no Location. Its referrers API is disabled by default.
      */
     public Known quay() {
         Setup quay = known("quay", "https://quay.io", "shop+robot");
@@ -136,9 +135,8 @@ public final class KnownRegistries {
     }
 
     /**
-     * A Harbor project that is a cache of Docker Hub (goharbor/harbor c50c7dd,
-     * src/server/middleware/repoproxy/proxy.go): images without {@code library/} are sent there, and nothing can be
-     * pushed.
+     * A Harbor proxy cache of Docker Hub (goharbor/harbor c50c7dd, src/server/middleware/repoproxy/proxy.go): images
+     * without {@code library/} are redirected to that path, and pushes are rejected.
      */
     public Known harborCache() {
         return known("cache", "https://harbor.example", "robot$release").as((call, usual) -> {
@@ -153,9 +151,8 @@ public final class KnownRegistries {
     }
 
     /**
-     * A Harbor project that prevents images without a scan from running: GET and HEAD of manifests are refused, even to
-     * who has just pushed them; blobs and Harbor's own API are not (src/server/registry/route.go,
-     * middleware/vulnerable).
+     * A Harbor project that blocks unscanned images. It rejects GET and HEAD of manifests, even for the client that
+     * pushed them, but still serves blobs and Harbor's own API (src/server/registry/route.go, middleware/vulnerable).
      */
     public static Manner preventing(String project) {
         return (call, usual) -> {
@@ -172,7 +169,7 @@ public final class KnownRegistries {
         return new Setup(there, new ServiceLogin.Basic(user, SECRET));
     }
 
-    /** Lets tokens come from elsewhere, and for refresh tokens too. */
+    /** Serves tokens from a separate URL, which also accepts refresh tokens. */
     private void tokens(Setup of, String realm, String service) {
         URI uri = URI.create(realm);
         StandInRegistry there = of.there;
@@ -192,7 +189,7 @@ public final class KnownRegistries {
         }
     }
 
-    /** The same question for the stand-in's own token service, which knows no refresh tokens. */
+    /** Translates a token request for the fake registry's own token service, which does not support refresh tokens. */
     private static HttpCall asked(HttpCall call, ServiceLogin login) {
         Map<String, String> headers = new HashMap<>(call.headers());
         String query = call.uri().getRawQuery();
@@ -208,7 +205,7 @@ public final class KnownRegistries {
         return new HttpCall(call.client(), "GET", own, headers, new byte[0]);
     }
 
-    /** One that is being set up. */
+    /** A fake registry that is being configured. */
     private final class Setup {
         private final StandInRegistry there;
         private final ServiceLogin login;
@@ -221,8 +218,8 @@ public final class KnownRegistries {
         }
 
         /**
-         * Storage refuses whoever sends a login beside the signature in the address (Amazon S3, "Only one auth
-         * mechanism").
+         * Redirects blobs to a storage host that rejects an Authorization header in addition to the signed URL (Amazon
+         * S3, "Only one auth mechanism").
          */
         void blobsAt(String address) {
             storage = address;

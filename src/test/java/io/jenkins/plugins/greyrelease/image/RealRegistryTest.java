@@ -31,7 +31,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real client, two real registries, one the upstream of the other, and what skopeo says of them. */
+/**
+ * Tests the real client against two real registries, one the upstream of the other, and verifies the results with
+ * skopeo.
+ */
 class RealRegistryTest {
     private static final String REPO = "shop/cart";
     private static final int CHUNK = 400_000;

@@ -14,19 +14,19 @@ import java.util.concurrent.Flow.Subscriber;
 import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A client that breaks its connection in the middle of the body of one PATCH, and counts them. */
+/** A client that counts PATCH requests, and breaks the connection in the middle of the body of one of them. */
 final class Scissors extends AsyncClient {
     private final HttpClient client;
     private final int cut;
     private final AtomicInteger patches = new AtomicInteger();
 
-    /** @param cut which PATCH, from 0 */
+    /** @param cut the index of the PATCH to interrupt, from 0 */
     Scissors(HttpClient client, int cut) {
         this.client = client;
         this.cut = cut;
     }
 
-    /** How many were sent so far. */
+    /** The number of PATCH requests so far. */
     int patches() {
         return patches.get();
     }
@@ -43,7 +43,7 @@ final class Scissors extends AsyncClient {
         return client.sendAsync(broken, handler);
     }
 
-    /** Promises a whole body and gives the first half of it. */
+    /** Declares the full content length, but fails after half of the body. */
     private record Half(BodyPublisher whole) implements BodyPublisher {
         @Override
         public long contentLength() {

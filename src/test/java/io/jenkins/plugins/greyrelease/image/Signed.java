@@ -7,7 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 
-/** What cosign and notation write beside an image, as their specifications say; without the signature itself. */
+/**
+ * The artifacts that cosign and notation store with an image, following their specifications, but without a real
+ * signature.
+ */
 public final class Signed {
     public static final String BUNDLE = "application/vnd.dev.sigstore.bundle.v0.3+json";
     public static final String BY_COSIGN = "https://sigstore.dev/cosign/sign/v1";

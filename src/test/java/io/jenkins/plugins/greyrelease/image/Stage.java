@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Stand-in registries in virtual time, and the real client in front of each. */
+/** Fake registries in virtual time, with the production client for each. */
 public final class Stage {
     public static final int CHUNK = 1000;
     public static final String SECRET = "s3cret-of-the-robot";
@@ -26,7 +26,7 @@ public final class Stage {
     public final VirtualTime time = new VirtualTime();
     public final SimulatedNetwork net = new SimulatedNetwork(time);
 
-    /** A registry that lets nobody in but the robot that {@link #client} is. */
+    /** Adds a registry that accepts only the robot account that {@link #client} uses. */
     public StandInRegistry add(String name) {
         return net.add(name, "https://" + name + ".example").with(RegistryAccount.robot("robot$release", SECRET));
     }
@@ -39,7 +39,7 @@ public final class Stage {
         return client(registry, login, CHUNK);
     }
 
-    /** @param chunk bytes of each request that sends a part of a layer: a large layer in small ones takes seconds */
+    /** @param chunk the upload chunk size in bytes; a large layer in small chunks takes seconds */
     public Registry client(StandInRegistry registry, int chunk) {
         return client(registry, LOGIN, chunk);
     }
@@ -48,7 +48,7 @@ public final class Stage {
         return new DistributionRegistry(registry.name(), URI.create(registry.url()), () -> login, patient(), chunk);
     }
 
-    /** As it would be configured, without a data centre. */
+    /** The registry as a configured member, without a data centre. */
     public Registries.Member member(StandInRegistry registry) {
         RegistrySpec spec = new RegistrySpec(
                 registry.name(), "", registry.url(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -59,7 +59,7 @@ public final class Stage {
         return new RetryingClient(net.client("us"), time, length -> "a000", RetryPolicy.USUAL);
     }
 
-    /** What came of it, once it has ended. */
+    /** Waits for the future in virtual time and returns its result. */
     public <T> T end(CompletableFuture<T> future) {
         time.runUntil(future::isDone, time.elapsed().plus(Duration.ofHours(3)));
         if (!future.isDone()) {
@@ -68,7 +68,7 @@ public final class Stage {
         return future.join();
     }
 
-    /** How it failed. */
+    /** Waits for the future and returns its failure. */
     public HttpFailure failure(CompletableFuture<?> future) {
         try {
             Object value = end(future);

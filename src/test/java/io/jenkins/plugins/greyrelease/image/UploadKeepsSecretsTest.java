@@ -23,9 +23,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Where an upload goes on may let anybody in: the address is not told, whatever the registry does then and says of it.
- */
+/** An upload URL may grant access to anyone, so it must not appear in errors or logs, whatever the registry returns. */
 @ResourceLock("loggers")
 class UploadKeepsSecretsTest {
     private static final String REGISTRY = "https://gd9.example";

@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Layers made from files of this machine, in a temporary folder of it. */
+/** Layers made from local files and stored in a temporary directory. */
 public final class LocalLayers implements Layers {
     private final MadeLayers made;
     private final Path folder;
@@ -27,12 +27,12 @@ public final class LocalLayers implements Layers {
     }
 
     /**
-     * Makes them, and finds out what the workspace was checked out from.
+     * Makes the layers, and reads the Git origin of the workspace.
      *
-     * @param workspace where the order's folder lies
-     * @param executor whose threads may block
-     * @param log hears if the folder cannot be deleted in the end
-     * @return as {@link #make}
+     * @param workspace the directory that the order's paths are relative to
+     * @param executor its threads may block
+     * @param log receives a message if the temporary directory cannot be deleted
+     * @return see {@link #make}
      */
     public static CompletableFuture<Layers> ofCheckout(
             Path workspace, LayerOrder order, Executor executor, Consumer<String> log) {
@@ -40,12 +40,12 @@ public final class LocalLayers implements Layers {
     }
 
     /**
-     * Makes them.
+     * Makes the layers.
      *
-     * @param workspace where the order's folder lies
-     * @param executor whose threads may block
-     * @param log hears if the folder cannot be deleted in the end
-     * @return fails with a {@link LayerException} that says all that is wrong with the files
+     * @param workspace the directory that the order's paths are relative to
+     * @param executor its threads may block
+     * @param log receives a message if the temporary directory cannot be deleted
+     * @return fails with a {@link LayerException} that lists all problems with the files
      */
     public static CompletableFuture<Layers> make(
             Path workspace, LayerOrder order, Executor executor, Consumer<String> log) {

@@ -29,15 +29,13 @@ public final class AppImageBuild {
     private volatile ImageBuild build;
 
     /**
-     * What to build.
+     * The parameters of a build.
      *
-     * @param app name of its repository
-     * @param tag it gets
-     * @param base what it stands on: an image, or the type whose released base image is meant
-     * @param content its files
-     * @param platforms none: those of the base, see {@link BaseImage#read}
-     * @param labels of its own
-     * @param origin what it was built from
+     * @param app the name of the repository
+     * @param base an image, or an application type whose released base image is used
+     * @param platforms if empty, those of the base, see {@link BaseImage#read}
+     * @param labels additional labels
+     * @param origin the source that the image is built from
      */
     public record Request(
             String app,
@@ -49,22 +47,23 @@ public final class AppImageBuild {
             SourceOrigin origin) {}
 
     /**
-     * What an application stands on.
+     * The base of an application image.
      *
-     * @param image empty: the released base image of the type
-     * @param type empty: the image
+     * @param image if empty, the released base image of the type is used
+     * @param type empty if the image is given
      */
     public record Stands(Optional<ImageRef> image, Optional<String> type) {}
 
     /**
      * An application's files.
      *
-     * @param artifact archive or folder in the workspace
-     * @param into where it goes; empty: where the base wants it, else {@code /app}
-     * @param config folder in the workspace whose files are the last layer
-     * @param configInto where those go; empty: where the artifact goes
-     * @param allowed files that look like credentials and are wanted
-     * @param command what is run; empty: what the base says, or the artifact's main class
+     * @param artifact an archive or directory in the workspace
+     * @param into the artifact's directory in the image; defaults to the directory in the base image's label, else
+     *     {@code /app}
+     * @param config a directory in the workspace whose files form the last layer
+     * @param configInto the directory for those files in the image; defaults to the artifact's directory
+     * @param allowed files to include although they look like credentials
+     * @param command the command to run; if empty, the base image's command or the artifact's main class
      */
     public record Content(
             String artifact,
@@ -74,21 +73,21 @@ public final class AppImageBuild {
             List<String> allowed,
             List<String> command) {}
 
-    /** Makes ready to build; does nothing yet. */
+    /** Sends no request before {@link #build}. */
     public AppImageBuild(BuildContext bench, ImageDestination destination, Request request) {
         this.bench = bench;
         this.destination = destination;
         this.request = request;
     }
 
-    /** What it does now, in words. */
+    /** A human-readable description of the current activity. */
     public String status() {
         ImageBuild running = build;
         return running == null ? "reads the base image" : running.status();
     }
 
     /**
-     * Builds it. Doing it again does nothing more.
+     * Builds the image. Idempotent.
      *
      * @return fails with {@link BuildFailure}, {@code LayerException} or
      *     {@link io.jenkins.plugins.greyrelease.http.HttpFailure}
@@ -141,7 +140,7 @@ public final class AppImageBuild {
         return new LayerOrder("", parts, content.allowed());
     }
 
-    /** What was not said is taken from the checkout, and told: it is part of what is built. */
+    /** Fills unspecified values from the Git checkout. They are logged, because they become part of the image. */
     private SourceOrigin origin(Checkout checkout) {
         SourceOrigin origin = request.origin().or(checkout);
         origin.revision().ifPresent(revision -> bench.log()
@@ -171,7 +170,7 @@ public final class AppImageBuild {
                 layers.made().layers(), settings, origin.labels(base, request.tag()), origin.created());
     }
 
-    /** A base image of ours that has an entrypoint knows how its applications are started. */
+    /** If the base image was built by this plugin and has an entrypoint, that entrypoint starts the application. */
     private List<String> command(BaseImage base, MadeLayers.Start start, String into) {
         boolean knows = base.label(ImageLabels.TYPE).isPresent() && base.hasEntrypoint();
         String jar = into + "/" + StartJar.PATH;

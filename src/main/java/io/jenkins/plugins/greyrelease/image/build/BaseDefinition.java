@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A base image as a folder in the repository defines it, in its {@code image.yaml}. Read with
+ * The definition of a base image, from the {@code image.yaml} in a directory of the repository. Read with
  * {@link BaseDefinitionReader}.
  *
- * @param from the image it stands on; {@code scratch}: none
- * @param platforms such as {@code linux/amd64}; none: the base's own, or {@link Platforms#USUAL} of several
- * @param layers what the folder's files become, paths relative to it
- * @param settings what runs in it and how
- * @param writable folders that its user may write, absolute
- * @param into where the artifacts of applications go, absolute; empty: nowhere in particular
+ * @param from the image to build on, or {@code scratch} for none
+ * @param platforms such as {@code linux/amd64}; if empty, the base's platform, or {@link Platforms#USUAL} if it has
+ *     several
+ * @param layers the layers to make from the directory's files, with paths relative to the directory
+ * @param writable absolute paths of directories that the image's user may write
+ * @param into the absolute directory for application artifacts; empty if not specified
  */
 public record BaseDefinition(
         String from,
@@ -25,7 +25,7 @@ public record BaseDefinition(
         List<String> writable,
         Optional<String> into) {
 
-    /** The base that is no image. */
+    /** The name of the empty base. */
     public static final String SCRATCH = "scratch";
 
     public BaseDefinition {
@@ -34,14 +34,14 @@ public record BaseDefinition(
     }
 
     /**
-     * What an image says about the containers that run it; what is empty stays as the base has it.
+     * The container settings of an image. Empty values are inherited from the base.
      *
-     * @param environment added to the base's
-     * @param user name or id, with or without group
-     * @param labels added to the base's
-     * @param entrypoint replaces the base's, and its command with it
-     * @param command arguments of the entrypoint
-     * @param workdir absolute
+     * @param environment added to the base's variables
+     * @param user a name or id, with or without a group
+     * @param labels added to the base's labels
+     * @param entrypoint replaces the base's entrypoint and clears its command
+     * @param command the arguments of the entrypoint
+     * @param workdir an absolute path
      * @param ports such as {@code 8080} or {@code 53/udp}
      */
     public record Settings(

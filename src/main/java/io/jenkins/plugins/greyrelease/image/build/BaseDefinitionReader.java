@@ -17,9 +17,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 
-/** Reads the {@code image.yaml} of a base image, strictly: everything that is wrong is said at once, with its line. */
+/**
+ * Parses and validates the {@code image.yaml} of a base image. All errors are reported together, each with its line.
+ */
 public final class BaseDefinitionReader {
-    /** How the file is called that defines a base image. */
+    /** The name of the file that defines a base image. */
     public static final String FILE = "image.yaml";
 
     private static final Pattern LAYER = Pattern.compile("[A-Za-z0-9][A-Za-z0-9 ._-]{0,62}");
@@ -35,11 +37,11 @@ public final class BaseDefinitionReader {
     }
 
     /**
-     * Reads a definition.
+     * Parses a definition.
      *
-     * @param folder where it lies, from the workspace; the paths in it are relative to that
-     * @param text its content
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @param folder the file's directory, relative to the workspace; paths in the file are relative to this directory
+     * @param text the content of the file
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with all errors
      */
     public static BaseDefinition read(String folder, String text) {
         BaseDefinitionReader reader = new BaseDefinitionReader(folder);

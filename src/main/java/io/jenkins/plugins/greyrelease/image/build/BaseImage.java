@@ -19,18 +19,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * The image that another one is built on, read from its registry: for each wanted platform its documents.
+ * A base image as read from its registry, with the manifest and configuration of each requested platform.
  *
- * @param name as it was asked for, with the digest it had at that moment; empty: no image, {@code scratch}
- * @param registry where it is; null for {@code scratch}
- * @param parts by platform, in the order they were wanted
+ * @param name the requested reference, with the digest that it resolved to; empty for {@code scratch}
+ * @param registry null for {@code scratch}
+ * @param parts by platform, in the requested order
  */
 public record BaseImage(
         Optional<ImageRef> name, @CheckForNull Registry registry, Map<Platform, Part> parts) {
-    /** The documents for one platform. */
+    /** The manifest, configuration and layers for one platform. */
     public record Part(JsonNode manifest, JsonNode config, List<Descriptor> layers) {}
 
-    /** No image at all. */
+    /** The empty base image. */
     public static BaseImage scratch(List<Platform> wanted) {
         Map<Platform, Part> parts = new LinkedHashMap<>();
         (wanted.isEmpty() ? List.of(Platforms.USUAL) : wanted)
@@ -39,18 +39,17 @@ public record BaseImage(
         return new BaseImage(Optional.empty(), null, parts);
     }
 
-    /** A label of its first platform, if there is one. */
+    /** The value of a label in the configuration of the first platform, if present. */
     public Optional<String> label(String key) {
         JsonNode value = first().config().at("/config/Labels").path(key);
         return value.isTextual() ? Optional.of(value.asText()) : Optional.empty();
     }
 
-    /** Whether it says itself what is to be run. */
     boolean hasEntrypoint() {
         return !first().config().at("/config/Entrypoint").isEmpty();
     }
 
-    /** Who runs in it, if it says so. */
+    /** The user that the image runs as, if it specifies one. */
     Optional<String> user() {
         String user = first().config().at("/config/User").asText("");
         return user.isEmpty() ? Optional.empty() : Optional.of(user);
@@ -63,8 +62,8 @@ public record BaseImage(
     /**
      * Reads an image.
      *
-     * @param wanted platforms; none: its own, and of several {@link Platforms#USUAL}
-     * @return fails with a {@link BuildFailure} if it is not there, or not for a platform
+     * @param wanted the platforms; if empty, the image's own platform, or {@link Platforms#USUAL} if it has several
+     * @return fails with a {@link BuildFailure} if the image does not exist or lacks a platform
      */
     public static CompletableFuture<BaseImage> read(ImageLocation place, List<Platform> wanted) {
         Registry registry = place.registry();
@@ -78,7 +77,7 @@ public record BaseImage(
         });
     }
 
-    /** One reading. */
+    /** The read of one image. */
     private record Reading(Registry registry, ImageRef image, List<Platform> wanted) {
 
         CompletableFuture<BaseImage> read() {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Builds a version of a base image, and releases it if that is asked. */
+/** Builds a version of a base image, and optionally releases it. */
 public final class BaseImageBuild {
     private final BuildContext bench;
     private final ImageDestination destination;
@@ -15,15 +15,15 @@ public final class BaseImageBuild {
     private volatile ImageBuild build;
 
     /**
-     * What to build.
+     * The parameters of a build.
      *
-     * @param type the application type it is for
-     * @param tag its version, never {@link BaseImages#RELEASED}
-     * @param release whether applications get it from now on
+     * @param type the application type that the image is for
+     * @param tag the version, never {@link BaseImages#RELEASED}
+     * @param release whether later application builds use this version
      */
     public record Request(String type, BaseDefinition definition, String tag, boolean release, SourceOrigin origin) {}
 
-    /** @throws BuildFailure if the tag is not one for versions */
+    /** @throws BuildFailure if the tag is the reserved tag of the released version */
     public BaseImageBuild(BuildContext bench, ImageDestination destination, Request request) {
         if (request.tag().equals(BaseImages.RELEASED)) {
             throw new BuildFailure("tag: '" + BaseImages.RELEASED
@@ -34,14 +34,14 @@ public final class BaseImageBuild {
         this.request = request;
     }
 
-    /** What it does now, in words. */
+    /** A human-readable description of the current activity. */
     public String status() {
         ImageBuild running = build;
         return running == null ? "reads the image it stands on" : running.status();
     }
 
     /**
-     * Builds it. Doing it again does nothing more.
+     * Builds the image. Idempotent.
      *
      * @return fails with {@link BuildFailure}, {@code LayerException} or
      *     {@link io.jenkins.plugins.greyrelease.http.HttpFailure}

@@ -18,13 +18,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The base images of application types and their versions. All of it is in the registry and nowhere else: the
- * repository {@code base/<type>} has a tag for each version, which stays as it is, and the tag {@code released} for the
- * version that applications get. A tag is moved by one write, so there is always exactly one released version, whoever
- * dies when; and which one it is, every tool can see.
+ * The base images of application types and their versions. All state is in the registry: the repository
+ * {@code base/<type>} has an immutable tag for each version, and the tag {@code released} for the version that
+ * applications are built on. Moving a tag is a single write, so there is always exactly one released version even if a
+ * process crashes, and any registry tool can show it.
  */
 public final class BaseImages {
-    /** The tag of the version that applications get. */
+    /** The tag of the version that applications are built on. */
     public static final String RELEASED = "released";
 
     private static final Pattern BASE = Pattern.compile("(?:.*/)?base/([^/].*)");
@@ -32,32 +32,33 @@ public final class BaseImages {
 
     private BaseImages() {}
 
-    /** Says that an image is the released one of its type. */
+    /** The log message for a newly released base image. */
     public static String released(String type, ImageRef image) {
         return "released: applications of type '" + type + "' stand on " + image + " from their next build on";
     }
 
     /**
-     * A version that a registry has.
+     * A version in a registry.
      *
-     * @param tags without {@link #RELEASED}, in the registry's order; empty: it is released and has lost its tag
-     * @param released whether applications get it
-     * @param created when it counts as created; {@link Instant#EPOCH}: it does not say
+     * @param tags without {@link #RELEASED}, in the registry's order; empty if the version is released and its own tag
+     *     was deleted
+     * @param released whether applications are built on this version
+     * @param created the declared creation time; {@link Instant#EPOCH} if the image declares none
      */
     public record Version(Digest digest, List<String> tags, boolean released, Instant created) {
         public Version {
             tags = List.copyOf(tags);
         }
 
-        /** Its name for people: the tag, or the beginning of the digest. */
+        /** The display name: the first tag, or the start of the digest. */
         public String shown() {
             return tags.isEmpty() ? digest.shown() : tags.get(0);
         }
     }
 
     /**
-     * The newest released base image of a type: in the destination's own project first, then in the registry's
-     * {@code base}.
+     * The currently released base image of a type. Searches the destination's own project first, then the registry's
+     * top-level {@code base}.
      *
      * @return fails with a {@link BuildFailure} if there is none
      */
@@ -71,7 +72,7 @@ public final class BaseImages {
                     before -> before.isPresent() ? CompletableFuture.completedFuture(before) : released(place));
         }
         ImageRef last = destination.top().base(type, RELEASED);
-        // where images can be made up, one is now
+        // In a rehearsal, this lookup generates the missing image.
         found = found.thenCompose(
                 before -> before.isPresent() ? CompletableFuture.completedFuture(before) : released(bench.of(last)));
         return found.thenApply(image -> image.orElseThrow(() -> new BuildFailure("no base image of type '" + type
@@ -87,9 +88,9 @@ public final class BaseImages {
     }
 
     /**
-     * The type of application that a repository has base images for, if it is one of {@code buildBaseImage}.
+     * The application type of a repository that follows the naming of {@code buildBaseImage}; otherwise empty.
      *
-     * <p>Example: {@code tomcat} of {@code shop/base/tomcat}.
+     * <p>Example: {@code tomcat} for {@code shop/base/tomcat}.
      */
     public static Optional<String> type(String repository) {
         Matcher parts = BASE.matcher(repository);
@@ -97,7 +98,7 @@ public final class BaseImages {
     }
 
     /**
-     * The versions of a base image, those of one digest together.
+     * The versions of a base image. Tags with the same digest form one version.
      *
      * @param repository such as {@code shop/base/tomcat}
      * @return fails with {@link HttpFailure}
@@ -109,7 +110,7 @@ public final class BaseImages {
                         BaseVersions.of(found.stream().flatMap(Optional::stream).toList()));
     }
 
-    /** Empty: the tag is gone meanwhile. */
+    /** Returns empty if the tag was deleted after it was listed. */
     private static CompletableFuture<Optional<Version>> version(Registry registry, String repository, String tag) {
         boolean released = tag.equals(RELEASED);
         CompletableFuture<Optional<Version>> found = registry.manifest(repository, tag)
@@ -122,7 +123,7 @@ public final class BaseImages {
         try {
             return Instant.parse(manifest.annotations().getOrDefault(ImageLabels.CREATED, ""));
         } catch (DateTimeParseException e) {
-            // it was built elsewhere
+            // The image was built by another tool.
             return Instant.EPOCH;
         }
     }

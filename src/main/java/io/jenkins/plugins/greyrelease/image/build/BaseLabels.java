@@ -11,23 +11,23 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What an image says of its base, in the annotations and labels of the OCI image specification: {@code buildImage}
- * writes them, and other tools do.
+ * The base image that an image declares in the annotations and labels of the OCI image specification. Both
+ * {@code buildImage} and other tools write them.
  *
- * @param image the image itself
- * @param base digest of the base; empty: it says nothing
- * @param name of the base as it was named; empty: it says nothing
+ * @param image the digest of the image itself
+ * @param base the digest of the base; empty if not declared
+ * @param name the reference of the base; empty if not declared
  */
 public record BaseLabels(Digest image, Optional<Digest> base, Optional<String> name) {
     private static final String DOCKER_CONFIG = "application/vnd.docker.container.image.v1+json";
 
     /**
-     * Asks an image: its annotations; of a list, those of its first platform, too; then the labels of the
-     * configuration.
+     * Reads the declared base. Checks the manifest's annotations first, then for an index those of its first platform,
+     * then the labels of the configuration.
      *
-     * @param reference tag or digest
+     * @param reference a tag or digest
      * @return fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure}, or a {@link BuildFailure} if the
-     *     registry has something else than it says
+     *     content does not match its digest
      */
     public static CompletableFuture<BaseLabels> read(Registry registry, String repository, String reference) {
         return registry.manifest(repository, reference)
@@ -36,9 +36,9 @@ public record BaseLabels(Digest image, Optional<Digest> base, Optional<String> n
     }
 
     /**
-     * Asks an image for one annotation or label, in the same way.
+     * Reads one annotation or label, with the same search order.
      *
-     * @return empty if it has none
+     * @return empty if the image does not have it
      */
     public static CompletableFuture<Optional<String>> label(
             Registry registry, String repository, String reference, String key) {
@@ -62,7 +62,7 @@ public record BaseLabels(Digest image, Optional<Digest> base, Optional<String> n
             return CompletableFuture.completedFuture(manifest.annotations());
         }
         if (manifest.isIndex()) {
-            // attestations are entries of a list without a platform of their own
+            // Skip attestations, which are index entries without a real platform.
             Optional<Descriptor> first = manifest.manifests().stream()
                     .filter(each -> each.platform()
                             .filter(platform -> !platform.os().equals("unknown"))
@@ -79,7 +79,7 @@ public record BaseLabels(Digest image, Optional<Digest> base, Optional<String> n
         return JsonBytes.read(registry, repository, manifest.blobs().get(0)).thenApply(BaseLabels::labels);
     }
 
-    /** What else is kept in registries, such as charts, has a configuration of its own kind. */
+    /** Other artifacts in registries, such as Helm charts, have their own configuration media type. */
     private static boolean isConfig(Descriptor blob) {
         return blob.mediaType().equals(ImageAssembly.CONFIG) || blob.mediaType().equals(DOCKER_CONFIG);
     }

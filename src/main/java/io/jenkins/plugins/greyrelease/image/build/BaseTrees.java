@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** What a base image has on each platform, for layers that fit upon it. */
+/** The file tree of a base image for each platform, used to make layers that fit the base. */
 record BaseTrees(BaseImage base, Map<Platform, FileTree> trees) {
 
-    /** Reads them; fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure}. */
+    /** Reads the trees; fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure}. */
     static CompletableFuture<BaseTrees> read(BuildContext bench, BaseImage base) {
         Map<Platform, FileTree> trees = new LinkedHashMap<>();
         Map<Platform, BaseImage.Part> parts = base.parts();
@@ -36,11 +36,11 @@ record BaseTrees(BaseImage base, Map<Platform, FileTree> trees) {
     }
 
     /**
-     * An order for layers upon this base.
+     * Adapts a layer specification to this base.
      *
-     * @param writable folders that the user may write
-     * @param user who runs in the image; empty: whom the base names
-     * @throws BuildFailure if one layer cannot serve all platforms, or the user is nobody
+     * @param writable directories that the user may write
+     * @param user the user that the image runs as; if empty, the base's user
+     * @throws BuildFailure if the same layers cannot serve all platforms, or the user does not exist
      */
     LayerOrder under(LayerOrder order, List<String> writable, Optional<String> user) {
         List<String> places = Stream.concat(order.parts().stream().map(Part::to), writable.stream())
@@ -66,7 +66,7 @@ record BaseTrees(BaseImage base, Map<Platform, FileTree> trees) {
 
     private FileOwner owner(FileTree tree, String user) {
         if (base.name().isPresent() && tree.size() == 0) {
-            // what stands for an image in a rehearsal has no files, and so no list of users
+            // The fake image of a rehearsal has no files, and so no /etc/passwd.
             return FileOwner.ROOT;
         }
         return FileOwner.of(user, tree)
@@ -84,7 +84,7 @@ record BaseTrees(BaseImage base, Map<Platform, FileTree> trees) {
         return way;
     }
 
-    /** @throws BuildFailure if links in new layers lead to what neither they nor the base have */
+    /** @throws BuildFailure if a link in the new layers has a target that exists neither in them nor in the base */
     void check(MadeLayers made) {
         List<String> broken = made.outward().entrySet().stream()
                 .filter(link -> trees.values().stream()

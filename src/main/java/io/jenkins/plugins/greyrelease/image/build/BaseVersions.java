@@ -13,12 +13,12 @@ import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
- * The versions of one base image in their order: by the time at which they count as created, where all of them say it,
- * otherwise by their tags, in which numbers count as numbers. Immutable.
+ * The versions of one base image, in order. They are sorted by declared creation time if all of them have one,
+ * otherwise by tag in natural order. Immutable.
  *
  * <p>Example: {@code 10.1.9} is older than {@code 10.1.10}.
  *
- * @param oldestFirst each digest once
+ * @param oldestFirst one entry for each digest
  */
 public record BaseVersions(List<Version> oldestFirst) {
     private static final Pattern BETWEEN = Pattern.compile("(?<=\\D)(?=\\d)|(?<=\\d)(?=\\D)");
@@ -27,7 +27,7 @@ public record BaseVersions(List<Version> oldestFirst) {
         oldestFirst = List.copyOf(oldestFirst);
     }
 
-    /** Brings versions into their order, and those of one digest together. */
+    /** Sorts the versions, and merges those that have the same digest. */
     static BaseVersions of(List<Version> found) {
         Map<Digest, Version> distinct = new LinkedHashMap<>();
         found.forEach(each -> distinct.merge(each.digest(), each, BaseVersions::both));
@@ -45,20 +45,20 @@ public record BaseVersions(List<Version> oldestFirst) {
         return new Version(one.digest(), tags, one.released() || other.released(), one.created());
     }
 
-    /** What applications get; empty: none is released. */
+    /** The version that applications are built on; empty if none is released. */
     public Optional<Version> released() {
         return oldestFirst.stream().filter(Version::released).findFirst();
     }
 
-    /** The version of this digest; empty: there is none any more. */
+    /** The version with this digest; empty if it no longer exists. */
     public Optional<Version> find(Digest digest) {
         return oldestFirst.stream().filter(each -> each.digest().equals(digest)).findFirst();
     }
 
     /**
-     * How many versions behind the released one this digest is; negative: it is newer.
+     * The number of versions by which this digest is behind the released version; negative if it is newer.
      *
-     * @return empty if nothing is released, or there is no such version any more
+     * @return empty if nothing is released, or the version no longer exists
      */
     public OptionalInt behind(Digest digest) {
         Optional<Version> released = released();

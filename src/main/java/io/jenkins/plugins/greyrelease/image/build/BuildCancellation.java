@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Stops a build between two of its calls. Thread-safe. */
+/** Cancels a build between two of its requests. Thread-safe. */
 public final class BuildCancellation {
     private final List<Runnable> listeners = new ArrayList<>();
     private volatile String by;
 
     /**
-     * Stops it; the first one counts.
+     * Stops the build. Only the first call has an effect.
      *
-     * @param who or what stops it, in words
+     * @param who a description of the user or event that stops the build
      */
     public void stop(String who) {
         List<Runnable> told;
@@ -26,7 +26,7 @@ public final class BuildCancellation {
         told.forEach(Runnable::run);
     }
 
-    /** Runs when it is stopped, on the thread of whoever stops it, or now if it is already. */
+    /** Runs the listener on the thread that stops the build, or immediately if the build is already stopped. */
     public void onStop(Runnable listener) {
         synchronized (listeners) {
             if (by == null) {
@@ -37,23 +37,19 @@ public final class BuildCancellation {
         listener.run();
     }
 
-    /** Who stopped it, if anybody did. */
+    /** The user or event that stopped the build; empty if it was not stopped. */
     public Optional<String> by() {
         return Optional.ofNullable(by);
     }
 
-    /**
-     * Goes on only if nobody stopped it.
-     *
-     * @throws BuildFailure otherwise
-     */
+    /** @throws BuildFailure if the build was stopped */
     public void check() {
         if (by != null) {
             throw failure();
         }
     }
 
-    /** What a build ends with that was stopped. */
+    /** The exception with which a stopped build fails. */
     BuildFailure failure() {
         return new BuildFailure("stopped by " + by + " before the tag was set: nothing of the image is in use");
     }

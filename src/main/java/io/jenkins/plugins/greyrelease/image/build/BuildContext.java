@@ -11,13 +11,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What a build works with.
+ * The dependencies of a build.
  *
- * @param bases finds an image that another one is built on; empty: there is no way to its registry
- * @param trees what is in images
- * @param layers makes layers where the files are; fails with a {@code LayerException} that says all that is wrong
- * @param log hears what is done, in sentences, on any thread
- * @param halt stops the build
+ * @param bases locates a base image; returns empty if there is no client for its registry
+ * @param trees the cache of the images' file trees
+ * @param layers makes layers on the machine that has the files; fails with a {@code LayerException} that lists all
+ *     errors
+ * @param log receives progress messages, on any thread
+ * @param halt cancels the build
  */
 public record BuildContext(
         Function<ImageRef, Optional<ImageLocation>> bases,
@@ -27,9 +28,9 @@ public record BuildContext(
         BuildCancellation halt) {
 
     /**
-     * Where an image is that another one is built on.
+     * Locates a base image.
      *
-     * @throws BuildFailure if there is no way to it
+     * @throws BuildFailure if there is no client for its registry
      */
     public ImageLocation of(ImageRef image) {
         return bases.apply(image)
@@ -37,7 +38,7 @@ public record BuildContext(
                         + image + " is: add that registry to the fleet, or copy the base image to one that is there"));
     }
 
-    /** Makes layers, does something with them, and deletes them whatever comes of it. */
+    /** Makes layers, passes them to {@code work}, and deletes them whether it succeeds or fails. */
     public <T> CompletableFuture<T> withLayers(LayerOrder order, Function<Layers, CompletableFuture<T>> work) {
         halt.check();
         return layers.apply(order).thenCompose(made -> Futures.attempt(() -> work.apply(made))

@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An image that was built and is at its registry.
+ * An image that was built and pushed.
  *
  * @param image with tag and digest
- * @param base what it stands on, with digest; empty: nothing
- * @param platforms that it runs on
- * @param uploaded bytes that were sent
- * @param kept bytes that were there already, or came from another repository of the same registry
+ * @param base the base image, with its digest; empty for {@code scratch}
+ * @param uploaded the bytes that were uploaded
+ * @param kept the bytes that already existed, or were mounted from another repository of the same registry
  */
 public record BuiltImage(ImageRef image, Optional<ImageRef> base, List<Platform> platforms, long uploaded, long kept) {
     public BuiltImage {

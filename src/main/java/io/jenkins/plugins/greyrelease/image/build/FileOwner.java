@@ -4,7 +4,7 @@ import io.jenkins.plugins.greyrelease.image.tree.FileNode;
 import io.jenkins.plugins.greyrelease.image.tree.FileTree;
 import java.util.Optional;
 
-/** The numbers of a user and a group in an image. */
+/** The numeric ids of a user and a group in an image. */
 record FileOwner(long uid, long gid) {
     static final FileOwner ROOT = new FileOwner(0, 0);
 
@@ -12,10 +12,10 @@ record FileOwner(long uid, long gid) {
     private static final int GROUP_OF_USER = 3;
 
     /**
-     * Whom {@code USER} means, as container runtimes read it: names are those of the image.
+     * Resolves {@code USER} as container runtimes do, by looking names up in the image.
      *
-     * @param user such as {@code tomcat}, {@code 1000} or {@code 1000:1000}; empty: root
-     * @return empty if the image does not know the name
+     * @param user such as {@code tomcat}, {@code 1000} or {@code 1000:1000}; empty for root
+     * @return empty if the name does not exist in the image
      */
     static Optional<FileOwner> of(String user, FileTree image) {
         if (user.isEmpty()) {
@@ -41,7 +41,7 @@ record FileOwner(long uid, long gid) {
                 .map(fields -> Long.parseLong(fields[2]));
     }
 
-    /** The line of somebody, by name or number. */
+    /** The fields of the passwd or group entry with this name or id. */
     private static Optional<String[]> line(FileTree image, String file, String who) {
         return image.at(image.follow(file))
                 .map(FileNode::content)

@@ -17,36 +17,35 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * Puts an image together from its base's documents and new layers; pure. What the base says and a build does not touch
- * stays as it is: it may matter to whoever runs the image (a stop signal, a health check, the variant of a CPU).
+ * Assembles an image from the base's manifest and configuration and new layers. Pure. Fields of the base that the build
+ * does not set are preserved, because they may matter at run time (a stop signal, a health check, a CPU variant).
  */
 final class ImageAssembly {
-    /** The kind of an image's configuration. */
+    /** The media type of an image configuration. */
     static final String CONFIG = "application/vnd.oci.image.config.v1+json";
-    /** The kind of the layers that are made here. */
+    /** The media type of new layers. */
     static final String LAYER = "application/vnd.oci.image.layer.v1.tar+gzip";
 
     private static final String DOCKER_LAYER = "application/vnd.docker.image.rootfs.diff.tar.gzip";
-    /** Facts about the container in which a base was once built. */
+    /** Fields that describe the container in which the base was built. They are not inherited. */
     private static final List<String> STALE =
             List.of("container", "container_config", "docker_version", "id", "parent");
 
     private ImageAssembly() {}
 
     /**
-     * What comes on top of a base.
+     * The content that a build adds to a base.
      *
-     * @param layers from the lowest to the uppermost
-     * @param settings for the containers
-     * @param labels that the build writes, beside those of the settings
-     * @param created when the image counts as created: part of what is built, never the clock
+     * @param layers from bottom to top
+     * @param labels the labels that the build generates, in addition to those in the settings
+     * @param created the declared creation time. It affects the digest, so it never comes from the clock
      */
     record Addition(List<LayerFile> layers, Settings settings, SortedMap<String, String> labels, Instant created) {}
 
     /**
      * The configuration of an image for one platform.
      *
-     * @param base configuration of the base; an empty object: none
+     * @param base the configuration of the base; an empty object for {@code scratch}
      */
     static byte[] config(JsonNode base, Platform platform, Addition addition) {
         ObjectNode config = base.deepCopy();
@@ -71,14 +70,16 @@ final class ImageAssembly {
         return Json.bytes(config);
     }
 
-    /** What the base says of itself goes before what is assumed. */
+    /** Sets a default. A value from the base takes precedence. */
     private static void put(ObjectNode config, String key, String value) {
         if (config.path(key).asText("").isEmpty()) {
             config.put(key, value);
         }
     }
 
-    /** Each layer has a line in the history; some tools refuse images in which the numbers differ. */
+    /**
+     * Adds a history entry for each layer that lacks one, because some tools reject images in which the counts differ.
+     */
     private static void complete(ArrayNode history, int layers, Instant created) {
         int told = 0;
         for (JsonNode line : history) {
@@ -109,7 +110,7 @@ final class ImageAssembly {
             config.putObject("Labels");
         }
         ObjectNode labels = (ObjectNode) config.get("Labels");
-        // what the base was built from is not what this was built from
+        // The base's provenance labels do not apply to this image.
         labels.remove(ImageLabels.OURS);
         settings.labels().forEach(labels::put);
         addition.labels().forEach(labels::put);
@@ -130,8 +131,7 @@ final class ImageAssembly {
     /**
      * The manifest of an image for one platform.
      *
-     * @param base manifest of the base; an empty object: none
-     * @param config the configuration
+     * @param base the manifest of the base; an empty object for {@code scratch}
      */
     static byte[] manifest(JsonNode base, Descriptor config, Addition addition) {
         ObjectNode manifest = Json.createObjectNode().put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_MANIFEST);
@@ -140,7 +140,7 @@ final class ImageAssembly {
         for (JsonNode each : base.path("layers")) {
             ObjectNode layer = each.deepCopy();
             if (layer.path("mediaType").asText().equals(DOCKER_LAYER)) {
-                // the same bytes under their other name: the two kinds of documents are not to be mixed
+                // The bytes are the same, but an OCI manifest must not use Docker media types.
                 layer.put("mediaType", LAYER);
             }
             layers.add(layer);
@@ -169,7 +169,6 @@ final class ImageAssembly {
         return Json.bytes(index);
     }
 
-    /** What a manifest says of a layer. */
     static Descriptor descriptor(LayerFile layer) {
         return Descriptor.of(LAYER, Digest.of(layer.digest()), layer.size());
     }

@@ -23,12 +23,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Brings an image to its registry: the layers of the base (mounted from whatever repository of that registry is known
- * to have them, else streamed), the new layers, configurations, manifests, and last of all the tag. What is there
- * already costs no bytes; doing it twice does nothing the second time. Ends by asking the registry what the tag stands
- * for.
+ * Pushes an image to its registry: the base layers (mounted from a repository of that registry that is known to have
+ * them, else streamed), the new layers, configurations, manifests, and finally the tags. Existing blobs are not
+ * uploaded, so a repeated build does nothing. At the end, the tags are verified by reading them back.
  *
- * <p>Threads: what the registry uses; nothing blocks.
+ * <p>Threads: runs on the registry client's threads; nothing blocks.
  */
 final class ImageBuild {
     private static final int AT_ONCE = 3;
@@ -42,11 +41,7 @@ final class ImageBuild {
     private volatile String doing = "begins";
     private CompletableFuture<Optional<String>> twin;
 
-    /**
-     * @param registry where the image goes
-     * @param target where exactly
-     * @param tags it gets there, one after the other
-     */
+    /** @param tags the tags to set, in order */
     ImageBuild(BuildContext bench, Registry registry, ImageRef target, List<VersionTags.Tag> tags) {
         this.bench = bench;
         this.registry = registry;
@@ -54,15 +49,15 @@ final class ImageBuild {
         this.tags = List.copyOf(tags);
     }
 
-    /** What it does now, in words. */
+    /** A human-readable description of the current activity. */
     String status() {
         return doing;
     }
 
     /**
-     * Builds it.
+     * Pushes the image.
      *
-     * @param layers those of the addition
+     * @param layers the files of the added layers
      * @return fails with {@link BuildFailure} or {@link io.jenkins.plugins.greyrelease.http.HttpFailure}
      */
     CompletableFuture<BuiltImage> build(BaseImage base, Layers layers, ImageAssembly.Addition addition) {
@@ -75,7 +70,7 @@ final class ImageBuild {
     private CompletableFuture<Void> baseLayers(BaseImage base) {
         Map<Digest, Descriptor> blobs = new LinkedHashMap<>();
         base.parts().values().forEach(part -> part.layers().stream()
-                // those with addresses of their own are in no registry
+                // Foreign layers are not stored in registries.
                 .filter(layer -> !layer.elsewhere())
                 .forEach(layer -> blobs.put(layer.digest(), layer)));
         return ParallelTasks.over(blobs.values(), AT_ONCE, layer -> baseLayer(base, layer));
@@ -99,8 +94,8 @@ final class ImageBuild {
     }
 
     /**
-     * Mounts a layer from where it is in this registry. The registry itself is the cache of bases that come from
-     * elsewhere: one application's image brings the layers, those of all others mount them.
+     * Mounts a layer from another repository of this registry. The registry thus acts as a cache for external base
+     * images: the first application build uploads the layers, and all later builds mount them.
      */
     private CompletableFuture<Boolean> mounted(BaseImage base, Descriptor layer) {
         return twin(base).thenCompose(twin -> {
@@ -120,7 +115,10 @@ final class ImageBuild {
         });
     }
 
-    /** The repository of this registry that has the base itself: its own, or of the same path, as after harborSync. */
+    /**
+     * The repository of this registry that has the base image: the base's own repository, or a copy at the same path,
+     * as harborSync makes.
+     */
     private synchronized CompletableFuture<Optional<String>> twin(BaseImage base) {
         if (twin == null) {
             ImageRef from = base.name().orElseThrow();
@@ -128,7 +126,8 @@ final class ImageBuild {
                     ? CompletableFuture.completedFuture(Optional.of(from.repository()))
                     : registry.resolve(from.repository(), from.reference())
                             .thenApply(found -> found.map(same -> from.repository()))
-                            // such as of a project that we may not see: then it is none to mount from
+                            // A repository that cannot be read, such as one in a forbidden project, cannot be mounted
+                            // from.
                             .exceptionally(failure -> Optional.empty());
         }
         return twin;
@@ -159,7 +158,7 @@ final class ImageBuild {
         return upload;
     }
 
-    /** Configuration and manifest of each platform, and the index over them where there are several. */
+    /** Pushes the configuration and manifest of each platform, and an index if there are several platforms. */
     private CompletableFuture<Manifest> documents(BaseImage base, ImageAssembly.Addition addition) {
         doing = "writes the manifest to " + place();
         Map<Platform, Manifest> manifests = new LinkedHashMap<>();

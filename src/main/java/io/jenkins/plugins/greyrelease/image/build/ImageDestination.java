@@ -6,19 +6,20 @@ import io.jenkins.plugins.greyrelease.image.Registry;
 import java.util.Optional;
 
 /**
- * Where images go: a configured registry, and what their repositories begin with there.
+ * The destination of built images: a configured registry and a repository prefix.
  *
- * @param host as image references name it
- * @param prefix such as {@code shop}, a project of a Harbor; empty: none
+ * @param host the host in image references
+ * @param prefix such as the Harbor project {@code shop}; may be empty
  */
 public record ImageDestination(Registry registry, String host, String prefix) {
     private static final String BASES = "base/";
 
     /**
-     * Reads {@code registry}: the name of a configured registry or its host, and behind a slash a prefix.
+     * Parses the {@code registry} parameter: the name or host of a configured registry, optionally followed by a slash
+     * and a prefix.
      *
-     * @param given empty: the only registry, or the first that gets its images from no other
-     * @throws BuildFailure if it means none of them
+     * @param given if empty, the first registry that has no upstream is used
+     * @throws BuildFailure if no configured registry matches
      */
     public static ImageDestination of(Registries registries, Optional<String> given) {
         if (given.isEmpty()) {
@@ -47,12 +48,15 @@ public record ImageDestination(Registry registry, String host, String prefix) {
         return slash < 0 ? "" : given.substring(slash + 1);
     }
 
-    /** The path that an image of this name has in the registry, whichever is meant by {@code given}. */
+    /**
+     * The repository path of an image with this name. It depends only on the prefix in {@code given}, not on the
+     * registry.
+     */
     public static String path(Optional<String> given, String name) {
         return under(given.map(ImageDestination::prefix).orElse(""), name);
     }
 
-    /** An image of this name, under a tag. */
+    /** The reference of an image with this name and tag. */
     ImageRef image(String name, String tag) {
         return new ImageRef(host, under(prefix, name), Optional.of(tag), Optional.empty());
     }
@@ -62,17 +66,17 @@ public record ImageDestination(Registry registry, String host, String prefix) {
         return image(BASES + type, tag);
     }
 
-    /** The repository of an image of this name, behind the registry's name: {@code test/shop/cart}. */
+    /** The repository of an image, prefixed with the registry's name: {@code test/shop/cart}. */
     public String repository(String name) {
         return registry.name() + "/" + under(prefix, name);
     }
 
-    /** That of the base image of a type. */
+    /** Like {@link #repository}, for the base image of a type. */
     public String baseRepository(String type) {
         return repository(BASES + type);
     }
 
-    /** The same place without the prefix, where base images for all projects may be. */
+    /** The same registry without the prefix, where base images that all projects share may be stored. */
     ImageDestination top() {
         return new ImageDestination(registry, host, "");
     }

@@ -4,16 +4,16 @@ import java.util.List;
 
 /** Labels and annotations that a build writes itself. */
 public final class ImageLabels {
-    /** Where the source lies, from the OCI image specification. */
+    /** The URL of the source repository, from the OCI image specification. */
     public static final String SOURCE = "org.opencontainers.image.source";
 
     /** The commit. */
     public static final String REVISION = "org.opencontainers.image.revision";
 
-    /** When, RFC 3339. */
+    /** The creation time, in RFC 3339 format. */
     public static final String CREATED = "org.opencontainers.image.created";
 
-    /** The base as it was named. */
+    /** The reference of the base image. */
     public static final String BASE_NAME = "org.opencontainers.image.base.name";
 
     /** The base's digest. */
@@ -25,7 +25,7 @@ public final class ImageLabels {
     /** The application type that a base image is for. */
     public static final String TYPE = "io.jenkins.plugins.grey-release.base-type";
 
-    /** Where a base image wants the artifacts of applications. */
+    /** The directory in which a base image expects application artifacts. */
     public static final String INTO = "io.jenkins.plugins.grey-release.into";
 
     /** All labels that a build writes itself. */
@@ -33,7 +33,7 @@ public final class ImageLabels {
 
     private ImageLabels() {}
 
-    /** Whether a build writes it itself, so that nobody else may. */
+    /** Whether the label is reserved for the build, so that users may not set it. */
     public static boolean isOurs(String key) {
         return OURS.contains(key);
     }

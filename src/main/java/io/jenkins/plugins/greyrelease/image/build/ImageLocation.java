@@ -4,8 +4,8 @@ import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.Registry;
 
 /**
- * Where an image is read that another one is built on.
+ * The location from which a base image is read.
  *
- * @param image what is asked for there: the same image, or the one that stands for it in a rehearsal
+ * @param image the reference to request: the base image itself, or its substitute in a rehearsal
  */
 public record ImageLocation(Registry registry, ImageRef image) {}

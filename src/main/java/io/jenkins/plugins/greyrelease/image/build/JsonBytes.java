@@ -9,9 +9,9 @@ import io.jenkins.plugins.greyrelease.image.StreamSource;
 import java.io.ByteArrayInputStream;
 import java.util.concurrent.CompletableFuture;
 
-/** Blobs that are small enough for memory: configurations of images, contexts of builds. */
+/** Reads and provides blobs that fit into memory, such as image configurations and build contexts. */
 public final class JsonBytes {
-    /** No configuration is as big as that; who says so means something else. */
+    /** The size limit. A larger blob is not a real image configuration. */
     public static final int MOST = 8 * 1024 * 1024;
 
     private JsonBytes() {}
@@ -22,9 +22,9 @@ public final class JsonBytes {
     }
 
     /**
-     * Reads a blob whole.
+     * Reads a whole blob.
      *
-     * @return fails with a {@link BuildFailure} if it is too big, or not what its digest says
+     * @return fails with a {@link BuildFailure} if the blob is too large or does not match its digest
      */
     public static CompletableFuture<byte[]> read(Registry registry, String repository, Descriptor blob) {
         if (blob.size() > MOST) {
@@ -41,7 +41,7 @@ public final class JsonBytes {
         });
     }
 
-    /** Reads something whole that is known to have at most {@link #MOST} bytes. */
+    /** Reads a whole source that is known to have at most {@link #MOST} bytes. */
     public static CompletableFuture<byte[]> read(BlobSource source) {
         return source.open(0).thenCompose(reader -> all(reader).whenComplete((bytes, failure) -> reader.close()));
     }

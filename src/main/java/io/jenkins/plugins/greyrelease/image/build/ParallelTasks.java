@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Does the same to many things, some at a time; after the first failure nothing new is begun. */
+/** Runs a task for each item with limited concurrency. No new task starts after the first failure. */
 final class ParallelTasks<T> {
     private final Deque<T> waiting;
     private final Function<T, CompletableFuture<?>> work;
@@ -21,10 +21,10 @@ final class ParallelTasks<T> {
     }
 
     /**
-     * Begins.
+     * Starts the tasks.
      *
-     * @param lanes how many at once, at least 1
-     * @return when all of them are done; fails with the first failure, once what was under way has ended
+     * @param lanes the maximum number of concurrent tasks, at least 1
+     * @return completes when all tasks are done; fails with the first failure after the running tasks have ended
      */
     static <T> CompletableFuture<Void> over(Collection<T> things, int lanes, Function<T, CompletableFuture<?>> work) {
         ParallelTasks<T> all = new ParallelTasks<>(things, work);

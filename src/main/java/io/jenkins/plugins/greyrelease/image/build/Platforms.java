@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Which platforms an image is built for. */
+/** Parses and matches the platforms that an image is built for. */
 public final class Platforms {
-    /** The one that is meant where none is named and the base leaves it open. */
+    /** The default if no platform is specified and the base does not determine one. */
     public static final Platform USUAL = new Platform("linux", "amd64", Optional.empty());
 
     private static final String ARM64 = "arm64";
@@ -16,9 +16,9 @@ public final class Platforms {
     private Platforms() {}
 
     /**
-     * Reads a list.
+     * Parses a list of platforms.
      *
-     * @param bad hears of each that is none, or there twice
+     * @param bad receives a message for each invalid or duplicate entry
      */
     public static List<Platform> read(List<String> texts, Consumer<String> bad) {
         List<Platform> platforms = new ArrayList<>();
@@ -38,8 +38,8 @@ public final class Platforms {
     }
 
     /**
-     * Whether an image for one platform is one for another. A variant that was not asked for fits; {@code v8} is what
-     * arm64 is anyway.
+     * Whether an image's platform satisfies the requested platform. Any variant fits if none is requested, and
+     * {@code v8} is the default variant of arm64.
      */
     static boolean fits(Platform has, Platform wanted) {
         return has.os().equals(wanted.os())

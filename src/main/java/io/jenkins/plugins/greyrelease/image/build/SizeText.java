@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.image.build;
 
 import java.util.Locale;
 
-/** Sizes for people. */
+/** Formats sizes in human-readable units. */
 public final class SizeText {
     private static final long KIB = 1024;
 

@@ -8,19 +8,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What an image was built from, for its labels. It is part of what is built: the same source at another commit is
+ * The source of an image, for its labels. The labels affect the digest, so the same files at another commit give
  * another image.
  *
- * @param source where the source lies
+ * @param source the URL of the source repository
  * @param revision the commit
- * @param created when the image counts as created, such as the commit's time; never the clock. {@link Instant#EPOCH}:
- *     nobody said it
+ * @param created the declared creation time, such as the commit time, but never the current time; {@link Instant#EPOCH}
+ *     if not specified
  */
 public record SourceOrigin(Optional<String> source, Optional<String> revision, Instant created) {
-    /** Nothing is known. */
     public static final SourceOrigin UNKNOWN = new SourceOrigin(Optional.empty(), Optional.empty(), Instant.EPOCH);
 
-    /** With what a checkout tells where nothing is said. */
+    /** Fills unspecified values from a Git checkout. */
     SourceOrigin or(Checkout checkout) {
         return new SourceOrigin(
                 source.or(() -> said(checkout.source())),
@@ -32,10 +31,10 @@ public record SourceOrigin(Optional<String> source, Optional<String> revision, I
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
-    /** The labels that say so, with those of the base and the version. */
+    /** The labels for this origin, the base and the version. */
     public SortedMap<String, String> labels(BaseImage base, String version) {
         SortedMap<String, String> labels = new TreeMap<>();
-        // whoever may pull the image reads its labels, and GIT_URL may have a password in it
+        // Anyone who can pull the image can read its labels, and GIT_URL may contain a password.
         source.ifPresent(text -> labels.put(ImageLabels.SOURCE, Redaction.plain(text)));
         revision.ifPresent(text -> labels.put(ImageLabels.REVISION, text));
         labels.put(ImageLabels.CREATED, created.toString());

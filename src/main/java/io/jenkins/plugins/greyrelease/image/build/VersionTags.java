@@ -10,20 +10,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sets the tags of an image that is in its repository: the tag of a version never changes its image, others are moved.
- * After each the registry is asked what it stands for.
- *
- * @param repository where the image is
+ * Sets the tags of an image that has been pushed. A version tag is immutable; other tags are moved. Each tag is
+ * verified by reading it back.
  */
 public record VersionTags(BuildContext bench, Registry registry, String repository) {
     /**
-     * A tag that an image gets.
+     * A tag to set.
      *
-     * @param movable whether it may have stood for another image
+     * @param movable whether the tag may be moved from another image
      */
     public record Tag(String name, boolean movable) {
 
-        /** Those of a version of a base image, and of the released one if it is that. */
+        /** The tags of a base image: its version, and the released tag if requested. */
         public static List<Tag> ofBase(String version, boolean release) {
             List<Tag> tags = new ArrayList<>(List.of(new Tag(version, false)));
             if (release) {
@@ -34,10 +32,10 @@ public record VersionTags(BuildContext bench, Registry registry, String reposito
     }
 
     /**
-     * Sets tags, one after the other.
+     * Sets the tags in order.
      *
-     * @return fails with {@link BuildFailure} where one stands for another image and may not be moved, or with {@link
-     *     io.jenkins.plugins.greyrelease.http.HttpFailure}
+     * @return fails with {@link BuildFailure} if an immutable tag points to another image, or with
+     *     {@link io.jenkins.plugins.greyrelease.http.HttpFailure}
      */
     public CompletableFuture<Void> set(List<Tag> tags, Manifest whole) {
         return Futures.inOrder(tags, tag -> set(tag, whole));
@@ -64,7 +62,7 @@ public record VersionTags(BuildContext bench, Registry registry, String reposito
                 .thenCompose(done -> proven(tag.name(), whole.digest()));
     }
 
-    /** Asks the registry, since an answer to a write says only that somebody took it. */
+    /** Reads the tag back, because a successful response only shows that the write was accepted. */
     private CompletableFuture<Void> proven(String tag, Digest digest) {
         return registry.stored(repository, tag).thenAccept(found -> {
             if (found.filter(now -> now.digest().equals(digest)).isEmpty()) {

@@ -1,7 +1,8 @@
 /**
- * Makes base images and application images: layers from files, the same from the same files wherever they lie, over
- * what a base has. Configuration and manifest keep all that the base says and that other tools do not know (a stop
- * signal, a CPU's variant, a health check); bytes travel over {@link io.jenkins.plugins.greyrelease.image}, which knows
- * proxies and private certificates and checks every digest.
+ * Builds base images and application images by adding layers to a base. Layers are reproducible: the same files give
+ * the same layers on any machine. The configuration and manifest preserve all fields of the base, including those that
+ * other tools do not support (a stop signal, a CPU variant, a health check). Transfers use
+ * {@link io.jenkins.plugins.greyrelease.image}, which supports proxies and private certificates and verifies every
+ * digest.
  */
 package io.jenkins.plugins.greyrelease.image.build;

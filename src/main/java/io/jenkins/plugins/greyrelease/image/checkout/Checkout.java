@@ -10,26 +10,26 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What a folder was checked out from. Immutable.
+ * The Git origin of a directory. Immutable.
  *
- * @param source where the remote repository is, without credentials; empty: not known
- * @param revision the commit; empty: not known
- * @param committed when it was committed; {@link Instant#EPOCH}: not known
- * @param problem why less is known than there might be; empty: nothing went wrong
+ * @param source the remote URL, without credentials; empty if unknown
+ * @param revision the commit; empty if unknown
+ * @param committed the commit time; {@link Instant#EPOCH} if unknown
+ * @param problem why some values could not be read; empty if there was no error
  */
 public record Checkout(String source, String revision, Instant committed, String problem) implements Serializable {
     private static final long serialVersionUID = 1L;
 
-    /** Nothing is known, and nothing went wrong: the files are of no checkout. */
+    /** The result for files that are not in a Git checkout. */
     public static final Checkout NONE = new Checkout("", "", Instant.EPOCH, "");
 
     private static final Pattern WEB = Pattern.compile("(?i)https?://.*");
     private static final Pattern AFTER_PATH = Pattern.compile("[?#].*");
 
     /**
-     * Looks for the checkout that a folder is in, as Git does: there and in the folders above. Never fails.
+     * Finds the checkout that contains a directory, searching upwards as Git does. Never fails.
      *
-     * @return {@link #NONE} if it is in none
+     * @return {@link #NONE} if the directory is not in a checkout
      */
     public static Checkout of(Path folder) {
         try {
@@ -40,7 +40,7 @@ public record Checkout(String source, String revision, Instant committed, String
         }
     }
 
-    /** The branch of the checkout that a folder is in; empty: it is in none, or on a commit without a branch. */
+    /** The branch of the checkout that contains a directory; empty if there is no checkout, or HEAD is detached. */
     public static Optional<String> branch(Path folder) {
         try {
             Optional<GitFolder> git = GitFolder.around(folder);
@@ -67,12 +67,12 @@ public record Checkout(String source, String revision, Instant committed, String
         }
     }
 
-    /** Where the remote repository is, without credentials; empty: it has none. */
+    /** The remote URL, without credentials; empty if there is no remote. */
     static String source(GitFolder git) throws IOException {
         return plain(git.remote().orElse(""));
     }
 
-    /** As everybody may have it: without user and password, and without what may follow the path of a web address. */
+    /** Makes a URL safe to publish: removes the user and password, and the query and fragment of an HTTP URL. */
     private static String plain(String address) {
         String plain = Redaction.plain(address.strip());
         return WEB.matcher(plain).matches() ? AFTER_PATH.matcher(plain).replaceFirst("") : plain;

@@ -10,12 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A commit, as far as it tells who made it. Immutable.
+ * The authorship of a commit. Immutable.
  *
- * @param parents their ids, also where the checkout does not have them
- * @param author who wrote it
- * @param committer who made the commit of it; a platform's own account where that merged a request
- * @param others named as {@code Co-authored-by}
+ * @param parents the ids of the parents, even if the checkout does not have them
+ * @param committer the hosting platform's own account if the platform merged a request
+ * @param others the {@code Co-authored-by} trailers
  */
 public record Commit(
         String id, List<String> parents, CommitAuthor author, CommitAuthor committer, List<CommitAuthor> others)
@@ -33,10 +32,10 @@ public record Commit(
     }
 
     /**
-     * Reads one.
+     * Parses a commit.
      *
-     * @param text its content as Git keeps it; {@code git rev-list --header} indents the message, which changes nothing
-     * @throws IOException if it names no author or no committer
+     * @param text the raw commit object, or the output of {@code git rev-list --header}, which indents the message
+     * @throws IOException if the commit has no author or no committer
      */
     static Commit of(String id, String text) throws IOException {
         String header = header(text);
@@ -49,12 +48,12 @@ public record Commit(
         return new Commit(id, parents, person("author", header), person("committer", header), others);
     }
 
-    /** When a commit was committed. */
+    /** The commit time of the commit with this id. */
     static Instant time(GitObjects objects, String id) throws IOException {
         return time(find(objects, id).orElseThrow(() -> new IOException("there is no such commit in the checkout")));
     }
 
-    /** The same, of its content. */
+    /** The commit time in a raw commit object. */
     static Instant time(String text) throws IOException {
         Matcher time = TIME.matcher(line("committer", header(text)));
         if (!time.find()) {

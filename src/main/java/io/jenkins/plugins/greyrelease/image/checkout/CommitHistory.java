@@ -20,18 +20,18 @@ import java.util.Set;
 /**
  * The newest commits of a checkout. Immutable.
  *
- * @param source where the remote repository is, without credentials; empty: not known
- * @param head the commit that is checked out; empty: not known
- * @param commits that one and those before it, at most {@value #MOST}, each before its parents as far as clocks were
- *     right
- * @param problem why nothing is known; empty: nothing went wrong
+ * @param source the remote URL, without credentials; empty if unknown
+ * @param head the commit that is checked out; empty if unknown
+ * @param commits the head and its ancestors, at most {@value #MOST}; children come before parents unless clocks were
+ *     skewed
+ * @param problem why the history could not be read; empty if there was no error
  */
 public record CommitHistory(String source, String head, List<Commit> commits, String problem) implements Serializable {
-    /** Some 30 KB on disk; a release rarely has more that is new. */
+    /** About 30 KB on disk. A release rarely has more new commits. */
     static final int MOST = 1000;
 
     private static final long serialVersionUID = 1L;
-    /** A checkout may have been made into a folder of the workspace, or one below. */
+    /** The search depth: a checkout may be in a subdirectory of the workspace, or one level below that. */
     private static final int DEPTH = 2;
 
     public CommitHistory {
@@ -39,9 +39,9 @@ public record CommitHistory(String source, String head, List<Commit> commits, St
     }
 
     /**
-     * Commits that are new since another one.
+     * The commits that were added since another commit.
      *
-     * @param unknown why there may be more; empty: these are all
+     * @param unknown why the list may be incomplete; empty if it is complete
      */
     public record Since(List<Commit> commits, String unknown) {
         public Since {
@@ -50,9 +50,10 @@ public record CommitHistory(String source, String head, List<Commit> commits, St
     }
 
     /**
-     * Those of the checkouts in a workspace: of that itself or else of folders in it. Never fails.
+     * The history of the workspace if it is a checkout, otherwise those of the checkouts in its subdirectories. Never
+     * fails.
      *
-     * @return empty if nothing there came from Git
+     * @return empty if there is no Git checkout
      */
     public static List<CommitHistory> in(Path workspace) {
         try {
@@ -82,18 +83,18 @@ public record CommitHistory(String source, String head, List<Commit> commits, St
         }
     }
 
-    /** Whether a commit is among these. */
+    /** Whether the history contains the commit. */
     public boolean has(String id) {
         return commits.stream().anyMatch(commit -> commit.id().equals(id));
     }
 
     /**
-     * What is in the checkout and was not in another commit, as {@code git log before..HEAD} has it.
+     * The commits that {@code git log before..HEAD} lists.
      *
-     * <p>Example: of {@code a ← b ← d(b, c)} with {@code c} on a branch from {@code a}, new since {@code b} are
+     * <p>Example: of {@code a ← b ← d(b, c)} with {@code c} on a branch from {@code a}, the commits since {@code b} are
      * {@code d} and {@code c}.
      *
-     * @param before one that {@link #has} knows
+     * @param before a commit for which {@link #has} is true
      */
     public Since since(String before) {
         Map<String, Commit> known = new LinkedHashMap<>();
@@ -106,14 +107,16 @@ public record CommitHistory(String source, String head, List<Commit> commits, St
         return new Since(all, cut ? cut() : "");
     }
 
-    /** Why older commits are not known. */
+    /** Explains why older commits are missing. */
     public String cut() {
         return commits.size() < MOST
                 ? "the checkout of " + source + " is shallow and has only " + commits.size() + " commits"
                 : "only the newest " + MOST + " commits of " + source + " are looked at";
     }
 
-    /** A commit and all before it but for those that are left out; also ids of which nothing else is known. */
+    /**
+     * The ids of a commit and its ancestors, except the excluded ones. Includes parent ids whose commits were not read.
+     */
     private static Set<String> reach(String from, Map<String, Commit> known, Set<String> without) {
         Set<String> seen = new HashSet<>();
         Deque<String> next = new ArrayDeque<>(List.of(from));

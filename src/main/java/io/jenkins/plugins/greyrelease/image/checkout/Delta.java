@@ -4,10 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
 /**
- * An object as the difference to another one: pieces of that, and bytes of its own; see gitformat-pack(5). Pure.
+ * Applies a Git delta, which builds an object from ranges of a base object and literal bytes; see gitformat-pack(5).
+ * Pure.
  *
- * <p>Example: of the base {@code abcdef}, "6 bytes become 4; copy 2 bytes from 3; these 2 bytes: xy" makes
- * {@code dexy}.
+ * <p>Example: for the base {@code abcdef}, the delta "base size 6, result size 4; copy 2 bytes from offset 3; insert
+ * xy" gives {@code dexy}.
  */
 final class Delta {
     private final byte[] base;
@@ -19,7 +20,7 @@ final class Delta {
         this.delta = delta;
     }
 
-    /** @throws IOException if the difference is not to this base */
+    /** @throws IOException if the delta does not match this base */
     static byte[] apply(byte[] base, byte[] delta) throws IOException {
         try {
             return new Delta(base, delta).apply();
@@ -58,7 +59,7 @@ final class Delta {
         return delta[at++] & 0xff;
     }
 
-    /** Seven bits in a byte, the lowest first. */
+    /** Reads a varint: seven bits in each byte, least significant first. */
     private int size() {
         int size = 0;
         int shift = 0;
@@ -71,7 +72,7 @@ final class Delta {
         return size;
     }
 
-    /** A number of up to so many bytes, the lowest first, of which the order says which are there. */
+    /** Reads a little-endian number. The bits of the instruction select which of its bytes are present. */
     private int bytes(int which, int most) {
         int number = 0;
         for (int i = 0; i < most; i++) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the configuration of a checkout says, the file {@code .git/config}. Pure. */
+/** Parses {@code .git/config}. Pure. */
 public final class GitConfig {
     private static final Pattern SECTION = Pattern.compile("\\[\\s*remote\\s+\"([^\"]*)\"\\s*].*");
     private static final Pattern URL = Pattern.compile("(?i)url\\s*=\\s*\"?([^\"#;]*[^\"#;\\s])\"?\\s*(?:[#;].*)?");
@@ -14,7 +14,7 @@ public final class GitConfig {
 
     private GitConfig() {}
 
-    /** Where the remote repository is, perhaps with credentials: {@code origin}, else the first that has an address. */
+    /** The URL of {@code origin}, or else of the first remote that has one. It may contain credentials. */
     public static Optional<String> remote(String config) {
         Map<String, String> remotes = new LinkedHashMap<>();
         String section = "";

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Git's own folder of a checkout.
+ * The Git directory of a checkout.
  *
- * @param own what belongs to this checkout alone, {@code HEAD} among it
- * @param common what worktrees of one repository share: branches, objects, configuration
+ * @param own the directory for this worktree's files, such as {@code HEAD}
+ * @param common the directory that all worktrees of a repository share: branches, objects, configuration
  */
 record GitFolder(Path own, Path common) {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{40}|[0-9a-f]{64}");
@@ -19,10 +19,10 @@ record GitFolder(Path own, Path common) {
     private static final String BRANCH = REF + " refs/heads/";
     private static final int MOST_STEPS = 5;
     private static final int BIGGEST = 1024 * 1024;
-    /** Room for half a million branches and tags. */
+    /** Enough bytes for half a million branches and tags. */
     private static final int MOST_REFS = 64 * 1024 * 1024;
 
-    /** That of the checkout that a folder is in; empty: it is in none. */
+    /** The Git directory of the checkout that contains a directory; empty if there is no such checkout. */
     static Optional<GitFolder> around(Path folder) throws IOException {
         for (Path each = folder.toAbsolutePath().normalize(); each != null; each = each.getParent()) {
             Optional<GitFolder> git = of(each);
@@ -33,7 +33,7 @@ record GitFolder(Path own, Path common) {
         return Optional.empty();
     }
 
-    /** That of a folder that is a checkout itself; empty: it is none. */
+    /** The Git directory of a checkout's root; empty if the path is not the root of a checkout. */
     static Optional<GitFolder> of(Path checkout) throws IOException {
         Path git = checkout.resolve(".git");
         if (Files.isDirectory(git)) {
@@ -42,7 +42,7 @@ record GitFolder(Path own, Path common) {
         if (!Files.isRegularFile(git)) {
             return Optional.empty();
         }
-        // of a worktree or a submodule
+        // In a worktree or a submodule, .git is a file that points to the Git directory.
         String text = text(git);
         if (!text.startsWith("gitdir:")) {
             throw new IOException(git + " names no folder of Git's");
@@ -62,7 +62,7 @@ record GitFolder(Path own, Path common) {
         return new GitObjects(common.resolve("objects"));
     }
 
-    /** The commit that is checked out; empty: there is none yet. */
+    /** The commit that is checked out; empty if the branch has no commits yet. */
     Optional<String> head() throws IOException {
         String now = text(own.resolve("HEAD")).strip();
         for (int step = 0; step < MOST_STEPS; step++) {
@@ -81,7 +81,7 @@ record GitFolder(Path own, Path common) {
         throw new IOException("HEAD of " + own + " leads from one name to another");
     }
 
-    /** The branch that is checked out; empty: a commit is. */
+    /** The branch that is checked out; empty if HEAD is detached. */
     Optional<String> branch() throws IOException {
         String now = text(own.resolve("HEAD")).strip();
         return now.startsWith(BRANCH) ? Optional.of(now.substring(BRANCH.length())) : Optional.empty();
@@ -106,7 +106,7 @@ record GitFolder(Path own, Path common) {
                 .findFirst();
     }
 
-    /** Where the remote repository is: {@code origin}, else the first that has an address. */
+    /** The URL of {@code origin}, or else of the first remote that has one. */
     Optional<String> remote() throws IOException {
         Path config = common.resolve("config");
         if (!Files.isRegularFile(config)) {

@@ -11,32 +11,32 @@ import java.util.PriorityQueue;
 import java.util.Set;
 
 /**
- * Reads the newest commits of a repository: by Git itself, which is fast and knows all forms, or from Git's files where
- * there is no {@code git}, or it refuses.
+ * Reads the newest commits of a repository. It runs {@code git}, which is fast and supports all storage formats, and
+ * falls back to reading Git's files if {@code git} is not installed or fails.
  *
- * <p>Threads: blocks; no state.
+ * <p>Threads: blocking and stateless.
  */
 final class GitLog {
     private GitLog() {}
 
-    /** A commit and those before it, the newest first, at most so many. */
+    /** A commit and its ancestors, newest first, up to a limit. */
     static List<Commit> read(GitFolder git, String head, int most) throws IOException {
         Optional<List<Commit>> told = byGit(git, head, most);
         return told.isPresent() ? told.get() : fromFiles(git.objects(), head, most);
     }
 
-    /** Empty: there is no {@code git}, or it does not want to. */
+    /** Returns empty if git is not installed or exits with an error. */
     static Optional<List<Commit>> byGit(GitFolder git, String head, int most) throws IOException {
         ProcessBuilder command = new ProcessBuilder(
                         "git", "--git-dir=" + git.own(), "rev-list", "--header", "--max-count=" + most, head, "--")
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
-        // what is missing in a partial clone is not fetched for this
+        // Do not fetch objects that a partial clone lacks.
         command.environment().put("GIT_NO_LAZY_FETCH", "1");
         Process process;
         try {
             process = command.start();
         } catch (IOException e) {
-            // no git on this machine: its files tell the same
+            // git is not installed, so the caller reads the files instead.
             return Optional.empty();
         }
         try (InputStream told = process.getInputStream()) {
@@ -62,7 +62,7 @@ final class GitLog {
 
     private record Dated(Commit commit, long time) {}
 
-    /** The same, read one by one: of those whose children were read, the newest is next. */
+    /** Reads the commits from the object files. The next commit is always the newest parent of those already read. */
     static List<Commit> fromFiles(GitObjects objects, String head, int most) throws IOException {
         List<Commit> commits = new ArrayList<>();
         Set<String> seen = new HashSet<>(Set.of(head));
@@ -73,7 +73,7 @@ final class GitLog {
             commits.add(commit);
             for (String parent : commit.parents()) {
                 if (seen.add(parent)) {
-                    // a shallow clone does not have all of them
+                    // A shallow clone lacks some parents.
                     dated(objects, parent).ifPresent(next::add);
                 }
             }

@@ -15,16 +15,16 @@ import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * The objects of a repository, as Git keeps them: one in a file of its own, or many in a pack, there or in another
- * repository that is named as an alternate. See gitformat-pack(5) and gitrepository-layout(5).
+ * Reads the objects of a repository, loose or packed, including those in alternates. See gitformat-pack(5) and
+ * gitrepository-layout(5).
  *
- * <p>Threads: blocks; no state.
+ * <p>Threads: blocking and stateless.
  */
 record GitObjects(Path folder) {
-    /** No commit is as big as that. */
+    /** The size limit. A larger object is not a real commit. */
     static final int BIGGEST = 1024 * 1024;
 
-    /** The content of an object, without Git's own heading; empty: there is no such object. */
+    /** The content of an object, without its header; empty if there is no such object. */
     Optional<byte[]> read(String id) throws IOException {
         for (Path each : all()) {
             Optional<byte[]> found = loose(each, id);

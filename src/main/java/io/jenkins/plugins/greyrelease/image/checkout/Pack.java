@@ -11,10 +11,10 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * A pack of Git's, with its index of version 2, as gitformat-pack(5) describes them. An object is there whole, or as
- * the difference to another one.
+ * Reads a Git pack with a version 2 index, as described in gitformat-pack(5). An object is stored either whole or as a
+ * delta against another object.
  *
- * <p>Threads: one at a time.
+ * <p>Not thread-safe.
  */
 final class Pack implements AutoCloseable {
     private static final int MAGIC = 0xff744f63;
@@ -24,7 +24,7 @@ final class Pack implements AutoCloseable {
     private static final int COMMIT = 1;
     private static final int BY_OFFSET = 6;
     private static final int BY_ID = 7;
-    /** Git itself makes chains of at most 4,095. */
+    /** Git itself creates delta chains of at most 4,095 objects. */
     private static final int LONGEST_CHAIN = 4096;
 
     private static final int PIECE = 8192;
@@ -49,8 +49,8 @@ final class Pack implements AutoCloseable {
     /**
      * Reads a commit.
      *
-     * @param index a file {@code .idx}; the {@code .pack} lies beside it
-     * @return empty if it is in another pack
+     * @param index an {@code .idx} file; the {@code .pack} file is in the same directory
+     * @return empty if the commit is not in this pack
      */
     static Optional<byte[]> read(Path index, String id) throws IOException {
         byte[] wanted = HexFormat.of().parseHex(id);
@@ -67,7 +67,7 @@ final class Pack implements AutoCloseable {
         }
     }
 
-    /** Where the object begins in the pack; -1: it is not there. */
+    /** The offset of the object in the pack, or -1 if the pack does not have it. */
     private long offset(byte[] id) throws IOException {
         table.seek(0);
         if (table.readInt() != MAGIC || table.readInt() != VERSION) {
@@ -93,7 +93,7 @@ final class Pack implements AutoCloseable {
         return -1;
     }
 
-    /** Packs of more than 2 GiB have a second table, of long numbers. */
+    /** Packs of more than 2 GiB have a second table with 64-bit offsets. */
     private long position(long offsets, long count, long at) throws IOException {
         int small = number(offsets + at * 4);
         if (small >= 0) {
@@ -140,7 +140,10 @@ final class Pack implements AutoCloseable {
         return id;
     }
 
-    /** How far before this one the other object begins: seven bits in a byte, the highest first, each step one more. */
+    /**
+     * Reads the distance back to the base object: seven bits in each byte, most significant first, with 1 added before
+     * each shift.
+     */
     private long distance() throws IOException {
         int next = objects.readUnsignedByte();
         long distance = next & 0x7f;

@@ -1,5 +1,5 @@
 /**
- * What a folder was checked out from and who made its newest commits, read from Git's own files where no {@code git} is
- * there. Plain Java, since it is done on the agent that has the files.
+ * Reads the origin of a Git checkout and the authors of its newest commits, from Git's own files if {@code git} is not
+ * installed. Uses only plain Java, because it runs on the agent that has the files.
  */
 package io.jenkins.plugins.greyrelease.image.checkout;

@@ -4,34 +4,30 @@ import io.jenkins.plugins.greyrelease.image.copy.CopyPlan.Link;
 import io.jenkins.plugins.greyrelease.runtime.Causes;
 
 /**
- * What came of one destination.
+ * The outcome of a copy to one destination.
  *
- * @param <R> what doing a link results in
+ * @param <R> the result of a successful copy
  */
 public sealed interface CopyOutcome<R> {
 
-    /** The link it was to get the image over. */
+    /** The link that leads to the destination. */
     Link link();
 
-    /** It has the image. */
+    /** The destination has the image. */
     record Done<R>(Link link, R result) implements CopyOutcome<R> {}
 
-    /**
-     * It failed.
-     *
-     * @param failure says why in its message
-     */
+    /** The copy failed. */
     record Failed<R>(Link link, Throwable failure) implements CopyOutcome<R> {
-        /** Why, in one sentence. */
+        /** The reason for the failure, in one sentence. */
         public String why() {
             return Causes.words(failure);
         }
     }
 
     /**
-     * It was not begun.
+     * The copy was not started.
      *
-     * @param because name of the registry that failed, so that this one could not get the image from it
+     * @param because the name of the upstream registry that failed to get the image
      */
     record NotTried<R>(Link link, String because) implements CopyOutcome<R> {}
 }

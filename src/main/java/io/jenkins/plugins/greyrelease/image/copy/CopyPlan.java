@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Over which links an image gets from one registry to others: each destination has it from its upstream, if that has it
- * or gets it as well, else from the next one up, else from the source. No link is used twice, and no destination begins
- * before the one it gets the image from has it.
+ * The links over which an image is copied from one registry to others. Each destination copies from its nearest
+ * upstream that is the source or another destination, or else directly from the source. No link is used twice, and a
+ * copy starts only after its upstream has the image.
  *
- * <p>Example: from {@code test} to {@code prod}, {@code gd9} and {@code bj1}, where {@code prod} is the upstream of
- * both others: tier 1 is test → prod, tier 2 prod → gd9 and prod → bj1. Without {@code prod} among the destinations,
- * both get it from {@code test}.
+ * <p>Example: from {@code test} to {@code prod}, {@code gd9} and {@code bj1}, where {@code prod} is the upstream of the
+ * other two: tier 1 is test → prod, and tier 2 is prod → gd9 and prod → bj1. Without {@code prod} among the
+ * destinations, both copy from {@code test}.
  *
- * @param source name of the registry that has the image
- * @param links lower tiers first, in the order in which the destinations were named within a tier
+ * @param source the name of the registry that has the image
+ * @param links lower tiers first; within a tier, in the order of the destinations
  */
 public record CopyPlan(String source, List<Link> links) {
 
@@ -28,11 +28,11 @@ public record CopyPlan(String source, List<Link> links) {
     }
 
     /**
-     * One way from a registry to another one.
+     * A copy from one registry to another.
      *
-     * @param from name of a registry that has the image, or has it after a lower tier
-     * @param to name of a destination
-     * @param tier 1 or more: how many links it is away from the source
+     * @param from the name of the source, or of a destination in a lower tier
+     * @param to the name of a destination
+     * @param tier the number of links from the source, at least 1
      */
     public record Link(String from, String to, int tier) {
         @Override
@@ -42,17 +42,17 @@ public record CopyPlan(String source, List<Link> links) {
     }
 
     /**
-     * Plans.
+     * Makes a plan.
      *
-     * @param destinations names; the source among them, and one that is named twice, need no link
-     * @param upstreams name of a registry → name of the one it gets its images from
+     * @param destinations registry names; the source and duplicates are ignored
+     * @param upstreams the name of each registry's upstream, by registry name
      */
     public static CopyPlan of(String source, List<String> destinations, Map<String, String> upstreams) {
         Set<String> wanted = new LinkedHashSet<>(destinations);
         wanted.remove(source);
         Map<String, String> next = new HashMap<>();
         wanted.forEach(each -> next.put(each, nextUp(each, source, wanted, upstreams)));
-        // upstreams in a circle lead nowhere
+        // Registries whose upstreams form a cycle copy directly from the source.
         Map<String, String> from = new HashMap<>(next);
         wanted.stream().filter(each -> inCircle(each, next)).forEach(each -> from.put(each, source));
         List<Link> links = new ArrayList<>();
@@ -61,7 +61,7 @@ public record CopyPlan(String source, List<Link> links) {
         return new CopyPlan(source, links);
     }
 
-    /** The nearest one up that has the image or gets it. */
+    /** The nearest upstream that is the source or a destination. */
     private static String nextUp(String to, String source, Set<String> wanted, Map<String, String> upstreams) {
         Set<String> passed = new HashSet<>(Set.of(to));
         for (String at = upstreams.get(to); at != null && passed.add(at); at = upstreams.get(at)) {

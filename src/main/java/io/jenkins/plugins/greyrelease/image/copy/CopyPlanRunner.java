@@ -12,10 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Does the links of a plan, some at a time: each as soon as its registry has the image. One that fails takes those
- * behind it along, and no others.
+ * Runs the links of a plan with limited concurrency, each as soon as its upstream has the image. A failed link affects
+ * only the links downstream of it.
  *
- * @param <R> what doing a link results in
+ * @param <R> the result of a successful link
  */
 public final class CopyPlanRunner<R> {
     private final CopyPlan plan;
@@ -23,8 +23,8 @@ public final class CopyPlanRunner<R> {
     private final Function<Link, CompletableFuture<R>> work;
 
     /**
-     * @param parallel how many links are done at the same time, 1 or more
-     * @param work does one link; may fail
+     * @param parallel the maximum number of concurrent links, at least 1
+     * @param work runs one link; may fail
      */
     public CopyPlanRunner(CopyPlan plan, int parallel, Function<Link, CompletableFuture<R>> work) {
         this.plan = plan;
@@ -32,7 +32,7 @@ public final class CopyPlanRunner<R> {
         this.work = work;
     }
 
-    /** Does all links; the outcomes are in the order of the plan. Never fails itself. */
+    /** Runs all links and returns the outcomes in the order of the plan. The future never fails. */
     public CompletableFuture<List<CopyOutcome<R>>> run() {
         Map<String, CompletableFuture<CopyOutcome<R>>> byName = new HashMap<>();
         List<CompletableFuture<CopyOutcome<R>>> all = new ArrayList<>();

@@ -3,18 +3,18 @@ package io.jenkins.plugins.greyrelease.image.copy;
 import java.time.Duration;
 
 /**
- * How far a copy is.
+ * The progress of a copy.
  *
- * @param bytes of blobs that have arrived
- * @param total bytes of blobs that were missing at the beginning
- * @param took since the first blob was begun
+ * @param bytes the blob bytes that have arrived
+ * @param total the blob bytes that were missing at the start
+ * @param took the time since the first blob started
  */
 public record CopyProgress(long bytes, long total, Duration took) {
 
     /**
-     * Bytes a second since the beginning; 0 as long as nothing has passed.
+     * The average bytes per second; 0 if no time has elapsed.
      *
-     * <p>Example: 3,000,000 bytes in 1.5 s are 2,000,000 a second.
+     * <p>Example: 3,000,000 bytes in 1.5 s are 2,000,000 per second.
      */
     public long rate() {
         return took.toMillis() == 0 ? 0 : bytes * 1000 / took.toMillis();

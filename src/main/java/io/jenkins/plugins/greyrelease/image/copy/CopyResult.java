@@ -3,14 +3,14 @@ package io.jenkins.plugins.greyrelease.image.copy;
 import java.time.Duration;
 
 /**
- * What one copy cost.
+ * The statistics of one copy.
  *
- * @param bytes of blobs that were sent
- * @param sent how many blobs were sent
- * @param mounted how many were taken from another repository of the destination
- * @param present how many were there already
- * @param manifests how many manifests and tags were written
- * @param took from beginning to end
+ * @param bytes the blob bytes that were uploaded
+ * @param sent the number of uploaded blobs
+ * @param mounted the number of blobs mounted from another repository of the destination
+ * @param present the number of blobs that already existed
+ * @param manifests the number of manifests and tags that were written
+ * @param took the total duration
  */
 public record CopyResult(long bytes, int sent, int mounted, int present, int manifests, Duration took) {
 

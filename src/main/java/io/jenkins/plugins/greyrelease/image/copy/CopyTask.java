@@ -4,13 +4,14 @@ import io.jenkins.plugins.greyrelease.image.Digest;
 import java.util.List;
 
 /**
- * What is to be copied.
+ * An image to copy.
  *
- * @param repository its path, the same in both registries
- * @param digest the image or list of images
- * @param tags that are to stand for it at the destination
- * @param mounts other repositories of the destination that may have some of its blobs, such as that of its base image
- * @param signatures whether signatures and whatever else refers to it is copied too
+ * @param repository the path, the same in both registries
+ * @param digest of the image or index
+ * @param tags the tags to set at the destination
+ * @param mounts other repositories of the destination that may have some of the blobs, such as the base image's
+ *     repository
+ * @param signatures whether to copy signatures and other referrers too
  */
 public record CopyTask(String repository, Digest digest, List<String> tags, List<String> mounts, boolean signatures) {
 
@@ -19,7 +20,7 @@ public record CopyTask(String repository, Digest digest, List<String> tags, List
         mounts = List.copyOf(mounts);
     }
 
-    /** An image, by its digest alone. */
+    /** A task that copies an image by digest only. */
     public static CopyTask of(String repository, Digest digest) {
         return new CopyTask(repository, digest, List.of(), List.of(), false);
     }

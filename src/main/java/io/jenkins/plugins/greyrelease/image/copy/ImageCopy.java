@@ -18,21 +18,20 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Copies images from one registry to another: first the blobs that are missing there, then the manifests, byte for
- * byte, those of a list before the list itself. Whatever is there costs no bytes, so that a copy that was interrupted
- * goes on when it is run again.
+ * Copies images from one registry to another: first the missing blobs, then the manifests, byte for byte, with an index
+ * after its entries. Existing content is skipped, so an interrupted copy resumes when it is run again.
  *
- * <p>In memory are at most some 12 MiB for each blob under way. Thread-safe.
+ * <p>Holds at most about 12 MiB in memory for each blob in progress. Thread-safe.
  *
- * @param blobsAtOnce how many blobs are sent at the same time, 1 or more
+ * @param blobsAtOnce the maximum number of concurrent uploads, at least 1
  */
 public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blobsAtOnce) {
     private static final int LOOKS = 8;
 
     /**
-     * Copies.
+     * Copies an image.
      *
-     * @param listener told of bytes as they arrive, on any thread
+     * @param listener receives the progress, on any thread
      * @return fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure}
      */
     public CompletableFuture<CopyResult> copy(CopyTask task, Consumer<CopyProgress> listener) {
@@ -42,7 +41,7 @@ public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blo
                 : image;
     }
 
-    /** What refers to the image: by its own tag where that is how it is found, else by its digest. */
+    /** Copies the image's referrers, by tag if they are found through a tag, otherwise by digest. */
     private CompletableFuture<CopyResult> referrers(CopyTask task, Consumer<CopyProgress> listener) {
         return from.referrers(task.repository(), task.digest()).thenCompose(found -> {
             Set<String> tags = new LinkedHashSet<>();
@@ -71,7 +70,7 @@ public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blo
                 .thenCompose(tree -> new OneCopy(task, tree, tags, listener).run());
     }
 
-    /** One image on its way. */
+    /** The copy of one image. */
     private final class OneCopy {
         private final String repository;
         private final ImageTree tree;
@@ -120,7 +119,7 @@ public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blo
             });
         }
 
-        /** Whether it was mounted; otherwise it was sent. */
+        /** Mounts or uploads a blob, and returns whether it was mounted. */
         private CompletableFuture<Boolean> bring(Descriptor blob) {
             var mounted = Futures.any(mounts, mount -> to.mount(repository, blob.digest(), mount));
             return mounted.thenCompose(done -> {
@@ -139,7 +138,7 @@ public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blo
                     new CopyProgress(all, total.get(), scheduler.elapsed().minus(begun)));
         }
 
-        /** One after the other: what is written must not refer to what is not there yet. */
+        /** Writes the manifests sequentially, because everything that a manifest refers to must already exist. */
         private CompletableFuture<Integer> write() {
             CompletableFuture<Integer> written = CompletableFuture.completedFuture(0);
             for (Manifest manifest : tree.manifests()) {
@@ -157,7 +156,8 @@ public record ImageCopy(Registry from, Registry to, Scheduler scheduler, int blo
                 boolean there = found.map(Registry.Stored::digest)
                                 .filter(manifest.digest()::equals)
                                 .isPresent()
-                        // writing one that refers to another is what lists it there
+                        // Always write a manifest that has a subject, because the write adds it to the subject's
+                        // referrers.
                         && manifest.subject().isEmpty();
                 return there
                         ? CompletableFuture.completedFuture(count)

@@ -17,9 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * An image with all that belongs to it: of a list, the images of all platforms.
+ * An image with all its manifests, which for an index include the images of all platforms.
  *
- * @param manifests in the order in which they can be written; the image itself is the last one
+ * @param manifests in the order in which they can be written; the root is last
  */
 record ImageTree(List<Manifest> manifests) {
 
@@ -27,12 +27,12 @@ record ImageTree(List<Manifest> manifests) {
         manifests = List.copyOf(manifests);
     }
 
-    /** The image itself. */
+    /** The top-level manifest. */
     Manifest root() {
         return manifests.get(manifests.size() - 1);
     }
 
-    /** All blobs, each once. Layers that are kept elsewhere, which registries do not hold, are left out. */
+    /** All distinct blobs, except foreign layers, which registries do not store. */
     Collection<Descriptor> blobs() {
         Map<Digest, Descriptor> distinct = new LinkedHashMap<>();
         manifests.stream()
@@ -80,7 +80,7 @@ record ImageTree(List<Manifest> manifests) {
                 "push the image again with all its platforms");
     }
 
-    /** The platform of an entry, for people. */
+    /** The human-readable platform of an index entry. */
     static String shown(Descriptor child) {
         return child.platform().map(Platform::toString).orElse("no named platform");
     }

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Whether a registry has an image, as it itself answers: every manifest is read and its bytes are checked against the
- * digest, and every blob is asked for. What a replication says of itself counts for nothing.
+ * Verifies that a registry has a complete image. Every manifest is read and checked against its digest, and every blob
+ * is checked for existence. The status that a replication reports is not trusted.
  *
- * @param digest the image or list of images that was asked for
- * @param missing what the registry does not have of it, each in a few words; empty: it is whole
+ * @param digest of the requested image or index
+ * @param missing a short description of each missing part; empty if the image is complete
  */
 public record ImageVerification(Digest digest, List<String> missing) {
     private static final int LOOKS = 8;
@@ -27,15 +27,19 @@ public record ImageVerification(Digest digest, List<String> missing) {
         missing = List.copyOf(missing);
     }
 
-    /** Asks a registry. @return fails with {@link HttpFailure} where it does not answer */
+    /**
+     * Verifies an image in a registry.
+     *
+     * @return fails with {@link HttpFailure} if a request fails
+     */
     public static CompletableFuture<ImageVerification> of(Registry registry, String repository, Digest digest) {
         return of(registry, registry, repository, digest);
     }
 
     /**
-     * As above.
+     * Verifies an image that a policy of the registry may prevent pulling.
      *
-     * @param source has the same image: what a policy of the registry lets nobody read yet is read there
+     * @param source has the same image; blocked manifests are read from it instead
      */
     public static CompletableFuture<ImageVerification> of(
             Registry registry, Registry source, String repository, Digest digest) {
@@ -44,7 +48,7 @@ public record ImageVerification(Digest digest, List<String> missing) {
                 .thenApply(missing -> new ImageVerification(digest, missing));
     }
 
-    /** One look at all parts of an image. */
+    /** One verification of all parts of an image. */
     private record Looking(Registry registry, Registry source, String repository, Limiter limiter) {
 
         CompletableFuture<List<String>> look(Digest digest, String what) {

@@ -10,15 +10,15 @@ import io.jenkins.plugins.greyrelease.runtime.Futures;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Whether a registry has a signature of an image. What refers to the image is read, since its kind does not tell: a
- * Sigstore bundle may be an attestation, a tag may stand for the signature of another image, and lists that cosign
- * keeps under tags name no kind. Who signed is not checked.
+ * Checks whether a registry has a signature of an image. The content of each referrer is read, because its type is not
+ * conclusive: a Sigstore bundle may be an attestation, a tag may point to the signature of another image, and the
+ * indexes that cosign keeps under tags have no artifact type. The signer is not verified.
  */
 public record SignatureSearch(Registry registry, String repository, Digest image) {
-    /** Signatures have some KB, with their certificates; only attestations are larger. */
+    /** A signature with its certificates has a few KB; only attestations are larger. */
     private static final long LONGEST = 4 << 20;
 
-    /** @return fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure} if the registry does not answer */
+    /** @return fails with {@link io.jenkins.plugins.greyrelease.http.HttpFailure} if a request fails */
     public static CompletableFuture<Boolean> of(Registry registry, String repository, Digest image) {
         SignatureSearch search = new SignatureSearch(registry, repository, image);
         return registry.referrers(repository, image).thenCompose(found -> Futures.any(found, search::signs));

@@ -1,2 +1,2 @@
-/** Copies images from one registry to others, and proves that they are there. */
+/** Copies images from one registry to others, and verifies that they have arrived. */
 package io.jenkins.plugins.greyrelease.image.copy;

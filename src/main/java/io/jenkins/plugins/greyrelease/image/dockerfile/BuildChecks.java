@@ -14,11 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What is looked at before a build changes anything in its cluster. */
+/** Checks permissions and quota before a build changes anything in its cluster. */
 final class BuildChecks {
     private BuildChecks() {}
 
-    /** @return fails with a {@link BuildFailure} that says all that is in the way */
+    /** @return fails with a {@link BuildFailure} that lists all problems */
     static CompletableFuture<Void> check(FleetMember member, String namespace, PodTemplateSpec template) {
         Cluster cluster = member.cluster();
         return RightsReview.missing(cluster, Role.IMAGE_BUILDS.rights(), namespace)

@@ -7,12 +7,11 @@ import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 
 /**
- * Where a build takes place.
+ * The cluster in which a build runs.
  *
- * @param member the cluster whose nodes build
- * @param where namespace and means
- * @param registries those whose credentials the builder gets, if it has to do with them
- * @param run whose build it is, the same after a restart
+ * @param where the namespace, builder image and resources
+ * @param registries the builder gets the credentials of those that the build uses
+ * @param run the id of the run that owns the build; unchanged after a restart
  */
 public record BuildCluster(
         FleetMember member, BuildsSpec where, Registries registries, Scheduler scheduler, Ids ids, String run) {}

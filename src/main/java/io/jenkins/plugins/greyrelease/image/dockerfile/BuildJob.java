@@ -17,22 +17,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * One Job from its beginning to its end, or from wherever a process that was restarted finds it. However it ends, it is
- * deleted in the end, and all that belongs to it.
+ * Runs one build Job to its end, or resumes an existing Job after a restart of the process. Whatever the outcome, the
+ * Job and its dependent objects are deleted afterwards.
  *
  * <p>Thread-safe; nothing blocks.
  */
 final class BuildJob {
     private static final Duration PAUSE = Duration.ofSeconds(2);
-    /** What is left of a log when its container has ended is there at once, or its node is in trouble. */
+    /** After a container has ended, the rest of its log is available at once unless its node has a problem. */
     private static final Duration REST_OF_LOG = Duration.ofSeconds(20);
 
     /**
-     * How long a pull may fail, with messages that change from try to try: registries are restarted, and limits pass.
+     * How long an image pull may keep failing with the same message. Registry restarts and rate limits are temporary.
      */
     private static final Duration SOME_TIME = Duration.ofMinutes(3);
 
-    /** Extra wait after the Job's own deadline. If no event has come by then, we have lost contact. */
+    /**
+     * Extra wait after the Job's own deadline. If no event has arrived by then, the connection to the cluster is
+     * considered lost.
+     */
     private static final Duration UNHEARD = Duration.ofMinutes(10);
 
     private final BuildCluster buildCluster;
@@ -65,16 +68,16 @@ final class BuildJob {
         return doing;
     }
 
-    /** {@code job/grey-build-… in image-builds at build-a}. */
+    /** Names the Job for messages, such as {@code job/grey-build-… in image-builds of cluster build-a}. */
     String place() {
         return Kind.JOB.named(name) + " in " + namespace() + " of cluster "
                 + buildCluster.member().name();
     }
 
     /**
-     * Builds.
+     * Runs the build.
      *
-     * @return what the container left: the image's digest. Fails with a {@link BuildFailure} that says why not
+     * @return the container's termination message, which is the image's digest; fails with a {@link BuildFailure}
      */
     CompletableFuture<String> run() {
         bench.halt()
@@ -94,7 +97,7 @@ final class BuildJob {
             } else if (found.isEmpty()) {
                 create();
             } else if (found.get().getMetadata().getDeletionTimestamp() != null) {
-                // of an attempt before, whose end is not far
+                // The Job of an earlier attempt is being deleted; wait until it is gone.
                 buildCluster.scheduler().after(PAUSE, this::begin);
             } else {
                 bench.log()
@@ -107,7 +110,7 @@ final class BuildJob {
 
     private void create() {
         maker.sweep().whenComplete((swept, failure) -> {
-            // who may not even look is told so by the checks
+            // Ignore a failure here, because the checks report missing permissions.
             if (failure == null && swept > 0) {
                 bench.log()
                         .accept("deleted what was left behind of " + swept
@@ -133,7 +136,7 @@ final class BuildJob {
     private void furnish(Job job) {
         there = true;
         if (ending.get()) {
-            // stopped while the answer was under way
+            // The build was stopped while the request was in flight.
             maker.delete();
             return;
         }
@@ -155,7 +158,7 @@ final class BuildJob {
         });
     }
 
-    /** What the cluster shows. */
+    /** Handles the Job's state changes. */
     private final class Looking implements JobWatch.Listener {
         @Override
         public void stands(JobState state) {
@@ -199,7 +202,7 @@ final class BuildJob {
         }
     }
 
-    /** Each thing once, until it is another one; whether it is. */
+    /** Logs a message unless it repeats the previous message, and returns whether it differs. */
     private boolean say(String news) {
         if (news.equals(told)) {
             return false;
@@ -212,7 +215,7 @@ final class BuildJob {
         return true;
     }
 
-    /** Reads the log to its end, but not for ever. */
+    /** Reads the log to its end, with a timeout. */
     private void read(String pod, Runnable then) {
         if (!ending.compareAndSet(false, true)) {
             return;
@@ -266,7 +269,7 @@ final class BuildJob {
         watch.close();
     }
 
-    /** Deletes it, and so all that belongs to it; one that is not there is as good. */
+    /** Deletes the Job and its dependent objects. Also succeeds if the Job does not exist. */
     CompletableFuture<Void> delete() {
         return maker.delete();
     }

@@ -16,17 +16,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * One image to be built, all of it known: the same order is the same Job, so that a process that was restarted finds
- * the one it began.
+ * All inputs of one image build. Equal inputs give the same Job name, so that a restarted process finds the Job that it
+ * created.
  *
- * @param run whose image it is; another run is another Job
- * @param where namespace, builder and its means
+ * @param run the id of the run that owns the build; each run has its own Job
+ * @param where the namespace, builder image and resources
  * @param context a {@code tar.gz} of the files that the Dockerfile may copy
- * @param target where the image goes, with the tag that it will get
- * @param labels of the image
- * @param created when it counts as created
- * @param pins the images that the Dockerfile names, each with its digest now
- * @param doors the registries it has to do with
+ * @param target the destination of the image, with the tag that it will get
+ * @param labels the image's labels
+ * @param created the declared creation time
+ * @param pins the images that the Dockerfile refers to, each with its current digest
+ * @param doors the registries that the build uses
  */
 record BuildOrder(
         String run,
@@ -41,13 +41,13 @@ record BuildOrder(
     private static final int ID = 20;
 
     /**
-     * The way to a registry.
+     * The builder's connection settings for a registry.
      *
-     * @param host as image references name it
-     * @param plain whether it speaks HTTP without TLS
-     * @param authority certificate in PEM form; empty: those that the builder's image brings
-     * @param login what the builder is given
-     * @param account whose it is; a build might print its password all the same
+     * @param host the host in image references
+     * @param plain whether the registry uses HTTP without TLS
+     * @param authority a CA certificate in PEM format; empty to use the CAs of the builder's image
+     * @param login the credentials that the builder receives
+     * @param account the account behind these credentials; its password is redacted too, in case a build prints it
      */
     record Door(String host, boolean plain, Optional<String> authority, ServiceLogin login, ServiceLogin account) {}
 
@@ -57,7 +57,7 @@ record BuildOrder(
         doors = List.copyOf(doors);
     }
 
-    /** Takes the credentials of the registries out of what is shown. */
+    /** Redacts the registry credentials from log output. */
     Redaction redaction() {
         return Redaction.of(doors.stream()
                 .flatMap(door -> Stream.of(door.login(), door.account()))
@@ -65,7 +65,7 @@ record BuildOrder(
                 .toList());
     }
 
-    /** The name of the Job. Who one is at the registries has no part in it. */
+    /** The name of the Job: a hash of the inputs, excluding the registry credentials. */
     String name() {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         Map<String, String> told = new TreeMap<>(labels);

@@ -32,8 +32,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Builds a version of a base image from a Dockerfile: with the images it stands on as they are now, in a Job of a
- * cluster, pushed by its digest. The registry is asked what is there, and only then the version's tag is set.
+ * Builds a version of a base image from a Dockerfile in a Kubernetes Job. The images that the Dockerfile refers to are
+ * pinned to their current digests, and the result is pushed by digest. The version's tag is set only after the pushed
+ * image was verified in the registry.
  */
 public final class DockerBuild {
     private final BuildContext bench;
@@ -45,12 +46,12 @@ public final class DockerBuild {
     private volatile BuildJob job;
 
     /**
-     * What to build.
+     * The parameters of a build.
      *
-     * @param type the application type it is for
-     * @param folder the context, from the workspace
-     * @param tag its version, never {@link BaseImages#RELEASED}
-     * @param release whether applications get it from now on
+     * @param type the application type that the image is for
+     * @param folder the build context, relative to the workspace
+     * @param tag the version, never {@link BaseImages#RELEASED}
+     * @param release whether later application builds use this version
      * @param allow files that may be in the context although they look like credentials
      */
     public record Request(
@@ -70,14 +71,14 @@ public final class DockerBuild {
         this.target = destination.base(request.type(), request.tag());
     }
 
-    /** What it does now, in words. */
+    /** A human-readable description of the current activity. */
     public String status() {
         BuildJob running = job;
         return running == null ? doing : running.status();
     }
 
     /**
-     * Builds it. Begun again after a restart it goes on with the Job that it finds.
+     * Builds the image. After a restart, it resumes the existing Job.
      *
      * @return fails with {@link BuildFailure}, {@link io.jenkins.plugins.greyrelease.image.layer.LayerException} or
      *     {@link io.jenkins.plugins.greyrelease.http.HttpFailure}
@@ -98,7 +99,7 @@ public final class DockerBuild {
                 .orElseGet(() -> CompletableFuture.completedFuture(BaseImage.scratch(List.of(platform))));
     }
 
-    /** A tag that is moved while the Job waits for its node changes nothing. */
+    /** Pins the images to digests, so that moving a tag while the Job is pending has no effect. */
     private CompletableFuture<SortedMap<String, ImageRef>> pins() {
         SortedMap<String, ImageRef> pins = new TreeMap<>();
         return Futures.inOrder(request.dockerfile().images().values(), image -> pin(image, pins))
@@ -122,7 +123,7 @@ public final class DockerBuild {
         });
     }
 
-    /** As BuildKit looks an image up that a Dockerfile names: {@code docker.io/library/php:latest} is {@code php}. */
+    /** The short name under which BuildKit looks an image up: {@code docker.io/library/php:latest} is {@code php}. */
     static String familiar(ImageRef image) {
         String path = !image.registry().equals("docker.io")
                 ? image.registry() + "/" + image.repository()
@@ -163,7 +164,7 @@ public final class DockerBuild {
         });
     }
 
-    /** The last thing before the Job is made, so that tokens are new. */
+    /** Called just before the Job is created, so that the tokens are fresh. */
     private CompletableFuture<List<BuildOrder.Door>> doors() {
         return new RegistryAccess(buildCluster, bench.log())
                 .to(target, request.dockerfile().images().values());
@@ -195,7 +196,7 @@ public final class DockerBuild {
                 .thenCompose(end -> end));
     }
 
-    /** A Job that failed has been deleted; this is what becomes of one that did not. */
+    /** Deletes a Job that has succeeded. A failed Job was already deleted. */
     private CompletableFuture<Manifest> cleared(BuildJob begun, Manifest manifest, Throwable failure) {
         return begun.delete().handle((deleted, left) -> {
             if (left != null) {
@@ -211,7 +212,10 @@ public final class DockerBuild {
         });
     }
 
-    /** What a container says of itself is not believed: the registry has to have it, and it has to be this image. */
+    /**
+     * Does not trust the digest that the container reports: the registry must have that image, and its labels must
+     * match this build.
+     */
     private CompletableFuture<Manifest> proven(String place, String message, SortedMap<String, String> labels) {
         if (!Digest.is(message)) {
             throw new BuildFailure(place + " ended well and named no image"

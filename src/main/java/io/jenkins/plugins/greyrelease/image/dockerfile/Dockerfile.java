@@ -13,15 +13,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What has to be known of a Dockerfile before it is built: the images it stands on. The rest is the builder's affair.
+ * The images that a Dockerfile refers to, which must be known before the build. All other parsing is left to the
+ * builder.
  *
- * @param text as it is given to the builder
- * @param images every image of another place, as the file names it, in its order
- * @param base the one that the last stage stands on; empty: {@code scratch}
- * @param remarks what was changed, in words
+ * @param text the text that the builder receives
+ * @param images all external images, by their names in the file, in file order
+ * @param base the base image of the last stage; empty for {@code scratch}
+ * @param remarks human-readable descriptions of changes to the text
  */
 public record Dockerfile(String text, Map<String, ImageRef> images, Optional<ImageRef> base, List<String> remarks) {
-    /** What a stage stands on that stands on nothing. */
+    /** The name of the empty base. */
     private static final String SCRATCH = "scratch";
 
     private static final Pattern SYNTAX = Pattern.compile("^\\s*(?:#|//)\\s*syntax\\s*=.*", Pattern.CASE_INSENSITIVE);
@@ -36,10 +37,10 @@ public record Dockerfile(String text, Map<String, ImageRef> images, Optional<Ima
     }
 
     /**
-     * Reads a Dockerfile.
+     * Parses a Dockerfile.
      *
-     * @param name of the file, for messages
-     * @throws BuildFailure with everything that is wrong with its images
+     * @param name the name of the file, for messages
+     * @throws BuildFailure with all errors in the image references
      */
     public static Dockerfile read(String name, String text) {
         return new Reading(name).read(text);
@@ -54,7 +55,7 @@ public record Dockerfile(String text, Map<String, ImageRef> images, Optional<Ima
         private final List<String> remarks = new ArrayList<>();
         private final Map<String, String> arguments = new TreeMap<>();
         private final Map<String, ImageRef> images = new LinkedHashMap<>();
-        /** The image below each stage, by its name and by its number; empty: none. */
+        /** The base image of each stage, by stage name and by stage number; empty for {@code scratch}. */
         private final Map<String, Optional<ImageRef>> stages = new TreeMap<>();
 
         private int count;
@@ -72,7 +73,7 @@ public record Dockerfile(String text, Map<String, ImageRef> images, Optional<Ima
                     case "FROM" -> from(each);
                     case "COPY", "ADD", "RUN" -> borrowed(each);
                     default -> {
-                        // says nothing of other images
+                        // Other instructions do not refer to images.
                     }
                 }
             }
@@ -85,7 +86,7 @@ public record Dockerfile(String text, Map<String, ImageRef> images, Optional<Ima
             return new Dockerfile(shown, images, base, remarks);
         }
 
-        /** Only the first lines that are comments can name one. */
+        /** Comments out the syntax directive, which can appear only in the leading comment lines. */
         private String withoutFrontend(String text) {
             List<String> lines = new ArrayList<>(text.lines().toList());
             for (int i = 0;
@@ -148,7 +149,7 @@ public record Dockerfile(String text, Map<String, ImageRef> images, Optional<Ima
             return i;
         }
 
-        /** Only those before the first FROM can be meant in one. */
+        /** Only an ARG before the first FROM can be used in a FROM. */
         private void argument(Instruction each) {
             if (count == 0) {
                 for (String word : each.rest.split("\\s+")) {
@@ -211,7 +212,7 @@ public record Dockerfile(String text, Map<String, ImageRef> images, Optional<Ima
             return quoted ? word.substring(1, word.length() - 1) : word;
         }
 
-        /** With the defaults of arguments in their places; one that has none stays as it is written. */
+        /** Substitutes the defaults of ARGs. A variable without a default is left unchanged. */
         private String resolved(String word) {
             return VARIABLE.matcher(word).replaceAll(match -> {
                 String variable = match.group(1) == null ? match.group(2) : match.group(1);

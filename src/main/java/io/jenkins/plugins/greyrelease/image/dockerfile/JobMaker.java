@@ -18,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
- * Makes the Job of a build and all that belongs to it, and takes it away again. Everything may be done twice: what is
- * there already was made by us, before a restart or an answer that was lost.
+ * Creates and deletes the Job of a build and its dependent objects. All operations are idempotent: an existing object
+ * was created by this build, before a restart or a lost response.
  */
 final class JobMaker {
     private static final Duration LEFT_BEHIND = Duration.ofDays(1);
@@ -34,7 +34,7 @@ final class JobMaker {
     private final String namespace;
     private final String name;
 
-    /** @param goesOn whether anybody still waits for it */
+    /** @param goesOn whether the build is still active; retries stop when it is not */
     JobMaker(BuildCluster buildCluster, BuildOrder order, BooleanSupplier goesOn) {
         this.buildCluster = buildCluster;
         this.order = order;
@@ -44,7 +44,7 @@ final class JobMaker {
         this.name = order.name();
     }
 
-    /** For calls that have the same end, done once or twice. */
+    /** The retry policy for idempotent calls. */
     private Retry retry(BooleanSupplier goesOn) {
         return new Retry(
                 buildCluster.scheduler(),
@@ -56,17 +56,17 @@ final class JobMaker {
                         && goesOn.getAsBoolean());
     }
 
-    /** The Job, if it is there. */
+    /** The Job, if it exists. */
     CompletableFuture<Optional<Job>> find() {
         return patience.call(() -> ignoring(Reason.NOT_FOUND, cluster.get(Kind.JOB, namespace, name))
                 .thenApply(Optional::ofNullable));
     }
 
     /**
-     * Deletes what processes left behind that died before their Job began and never came back: it would stay for ever,
-     * with credentials. A day is more than any clock is wrong.
+     * Deletes suspended Jobs whose process crashed before starting them and never resumed. They would otherwise stay
+     * forever, with their credentials. The minimum age of a day exceeds any clock skew.
      *
-     * @return how many
+     * @return the number of deleted Jobs
      */
     CompletableFuture<Integer> sweep() {
         String yesterday = buildCluster.scheduler().now().minus(LEFT_BEHIND).toString();
@@ -91,7 +91,7 @@ final class JobMaker {
                 });
     }
 
-    /** Makes it, suspended, where nothing is in the way. */
+    /** Creates the Job, suspended, if the checks pass. */
     CompletableFuture<Job> create() {
         JobManifest manifest = new JobManifest(order);
         return patience.call(() -> BuildChecks.check(buildCluster.member(), namespace, manifest.template()))
@@ -99,7 +99,7 @@ final class JobMaker {
                 .thenCompose(done -> patience.call(() -> cluster.get(Kind.JOB, namespace, name)));
     }
 
-    /** Lets it start once it has all that it needs. */
+    /** Creates the Job's ConfigMaps and Secret, and then resumes the Job. */
     CompletableFuture<Void> furnish(Job job) {
         if (!Boolean.TRUE.equals(job.getSpec().getSuspend())) {
             return CompletableFuture.completedFuture(null);
@@ -117,9 +117,9 @@ final class JobMaker {
                 .thenAccept(started -> {});
     }
 
-    /** Deletes it, and so all that belongs to it; one that is not there is as good. */
+    /** Deletes the Job and its dependent objects. Also succeeds if the Job does not exist. */
     CompletableFuture<Void> delete() {
-        // whoever gave up waiting wants this all the same
+        // Keep retrying even if the build was stopped.
         return retry(() -> true)
                 .call(() -> ignoring(
                         Reason.NOT_FOUND, cluster.delete(Kind.JOB, namespace, name, DeleteOptions.BACKGROUND)));
@@ -130,7 +130,7 @@ final class JobMaker {
                 .thenApply(done -> null));
     }
 
-    /** Fails for any other reason. */
+    /** Treats a failure with the given reason as a null result. */
     private static <T> CompletableFuture<T> ignoring(Reason harmless, CompletableFuture<T> call) {
         return Futures.recover(call, cause -> cause instanceof KubeException kube && kube.reason() == harmless, null);
     }

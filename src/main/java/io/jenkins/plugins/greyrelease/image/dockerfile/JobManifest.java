@@ -23,20 +23,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The Job that builds an image with BuildKit, without root and without a daemon. Source: BuildKit's
- * {@code examples/kubernetes/job.rootless.yaml} and {@code docs/rootless.md} say what of a pod's usual confinement it
- * cannot do with. It begins suspended, so that it starts when everything it mounts is there.
+ * The Job that builds an image with rootless, daemonless BuildKit. The relaxed security settings follow BuildKit's
+ * {@code examples/kubernetes/job.rootless.yaml} and {@code docs/rootless.md}. The Job is created suspended, so that it
+ * starts only when everything that it mounts exists.
  */
 final class JobManifest {
     static final String SETTINGS = "/grey/settings";
     static final String CONTAINER = "build";
 
-    /** On the Job, for people: the run, and what is built. */
+    /** Informational annotations on the Job: the run, and the image that is built. */
     static final String RUN = "grey-release/run";
 
     static final String IMAGE = "grey-release/image";
 
-    /** On everything of all builds. */
+    /** The labels on all objects of all builds. */
     static final Map<String, String> COMMON =
             Map.of("app.kubernetes.io/managed-by", "grey-release", "app.kubernetes.io/component", "image-build");
 
@@ -49,7 +49,7 @@ final class JobManifest {
 
     private static final int AFTERWARDS_SECONDS = 3600;
 
-    /** Puts the context together, builds and pushes, and leaves the digest where the kubelet reads it. */
+    /** Assembles the context, builds and pushes the image, and writes its digest to the termination log. */
     static final String SCRIPT = """
         mkdir {work}/context
         cat {context}/* | tar -xzf - -C {work}/context
@@ -97,7 +97,7 @@ final class JobManifest {
         return new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .withLabels(labels(name))
-                // clusters before 1.30 know no field for it
+                // Kubernetes before 1.30 has no appArmorProfile field.
                 .addToAnnotations("container.apparmor.security.beta.kubernetes.io/" + CONTAINER, "unconfined")
                 .endMetadata()
                 .withSpec(pod())
@@ -157,7 +157,7 @@ final class JobManifest {
                 .build();
     }
 
-    /** What {@code buildctl} is told. */
+    /** The arguments of {@code buildctl}. */
     List<String> arguments() {
         List<String> arguments = new ArrayList<>(List.of(
                 "build",
@@ -174,7 +174,7 @@ final class JobManifest {
         return arguments;
     }
 
-    /** Without a tag: which one it gets, is decided when it is there. */
+    /** Pushes without a tag, because tags are set only after the image was verified. */
     private String output() {
         StringBuilder output = new StringBuilder("type=image,name=")
                 .append(order.target().registry())
@@ -197,7 +197,7 @@ final class JobManifest {
                 mount("settings", SETTINGS, true),
                 mount("registries", LOGINS, true),
                 mount("work", WORK, false),
-                // the one that the image brings has file systems without set-uid on some nodes
+                // The volume that the image declares is mounted nosuid on some nodes.
                 mount("buildkit", "/home/user/.local/share/buildkit", false));
     }
 

@@ -23,14 +23,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a build needs in the cluster beside its Job. All of it belongs to the Job and goes with it. A context has no
- * disk that agent and cluster share, so it goes in pieces that a ConfigMap can hold.
+ * The ConfigMaps and the Secret that a build's Job needs. The Job owns them, so they are deleted with it. The agent and
+ * the cluster share no disk, so the build context is split into chunks that each fit into a ConfigMap.
  */
 final class JobObjects {
-    /** On every object of a build. */
+    /** The label on every object of a build. */
     static final String BUILD = "grey-release/build";
 
-    /** The most that a context may have, compressed: etcd keeps all of it for as long as the build takes. */
+    /** The maximum size of a compressed context. etcd stores all of it for the duration of the build. */
     static final int MOST = JsonBytes.MOST;
 
     /** A ConfigMap holds 1 MiB, its other fields included. */
@@ -59,12 +59,12 @@ final class JobObjects {
         return name + "-registries";
     }
 
-    /** How many pieces the context has. */
+    /** The number of chunks of the context. */
     int pieces() {
         return (order.context().length + PIECE - 1) / PIECE;
     }
 
-    /** The pieces of the context: put together in the order of their keys they are the {@code tar.gz}. */
+    /** The chunks of the context. Concatenated in key order, they form the {@code tar.gz}. */
     List<ConfigMap> context(Job owner) {
         List<ConfigMap> pieces = new ArrayList<>();
         for (int i = 0; i < pieces(); i++) {
@@ -82,7 +82,7 @@ final class JobObjects {
         return String.format("part-%03d", piece);
     }
 
-    /** The Dockerfile, and what the builder has to know of the registries. */
+    /** The Dockerfile, and the builder's registry configuration. */
     ConfigMap settings(Job owner) {
         SortedMap<String, String> files = new TreeMap<>();
         files.put(DOCKERFILE, order.dockerfile().text());
@@ -113,7 +113,7 @@ final class JobObjects {
                 .build();
     }
 
-    /** Who the builder is at the registries, as {@code docker login} would write it. */
+    /** The builder's registry credentials, in the format of {@code docker login}. */
     Secret secret(Job owner) {
         ObjectNode document = Json.createObjectNode();
         ObjectNode all = document.putObject("auths");

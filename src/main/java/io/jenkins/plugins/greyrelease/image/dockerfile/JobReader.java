@@ -22,22 +22,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tells from what a cluster shows how a build stands and, where it goes wrong, what is in the way and what to do about
- * it.
+ * Derives the state of a build from its Job, pods and events. For a blocked or failed build, it explains the cause and
+ * the remedy.
  *
- * @param where as it was asked for
+ * @param where the requested build settings
  */
 record JobReader(BuildsSpec where) {
-    /** A pull that fails for another reason may yet succeed. */
+    /** Waiting reasons that are permanent. A pull that fails for another reason may still succeed. */
     private static final Set<String> HOPELESS = Set.of("InvalidImageName", "CreateContainerConfigError");
 
     private static final Set<String> PULLS = Set.of("ErrImagePull", "ImagePullBackOff", "InvalidImageName");
 
     /**
-     * How it stands.
+     * Returns the state of the build.
      *
-     * @param pods of the Job; usually one
-     * @param events of the Job and its pods
+     * @param pods the Job's pods; usually one
+     * @param events the events of the Job and its pods
      */
     JobState read(Job job, List<Pod> pods, List<Event> events) {
         Optional<Pod> newest = pods.stream()
@@ -62,7 +62,7 @@ record JobReader(BuildsSpec where) {
         }
         boolean runs =
                 newest.flatMap(JobReader::state).map(ContainerState::getRunning).isPresent();
-        // one that has just ended is told by its Job
+        // A container that has just ended counts as running until the Job reports the result.
         return runs || ended.isPresent() ? new Runs(pod) : waits(newest, events);
     }
 

@@ -1,41 +1,41 @@
 package io.jenkins.plugins.greyrelease.image.dockerfile;
 
-/** How a Job stands. */
+/** The state of a build Job. */
 sealed interface JobState {
 
     /**
-     * Its container has not begun.
+     * The container has not started.
      *
-     * @param why in words; empty: nothing is in its way
-     * @param hope whether waiting helps
+     * @param why a human-readable reason; empty if nothing blocks the start
+     * @param hope whether waiting can help
      */
     record Waits(String why, Hope hope) implements JobState {}
 
-    /** Whether waiting helps. */
+    /** Whether waiting can help. */
     enum Hope {
-        /** For as long as the build may take. */
+        /** Wait until the build's timeout. */
         YES,
-        /** For some minutes: what failed may have failed by chance. */
+        /** Wait a few minutes, because the failure may be transient. */
         BRIEFLY,
-        /** Somebody has to change something first. */
+        /** Do not wait, because a user has to fix something first. */
         NO
     }
 
-    /** Its container runs. */
+    /** The container is running. */
     record Runs(String pod) implements JobState {}
 
     /**
-     * It has done what it was to do.
+     * The Job has succeeded.
      *
-     * @param message what its container left; empty: nothing, or nobody knows any more
+     * @param message the container's termination message; empty if there is none, or it is no longer available
      */
     record Succeeded(String pod, String message) implements JobState {}
 
     /**
-     * It has ended otherwise.
+     * The Job has failed.
      *
-     * @param pod that has a log; empty: none
-     * @param why in words
+     * @param pod the pod that has a log; empty if there is none
+     * @param why a human-readable reason
      */
     record Failed(String pod, String why) implements JobState {}
 }

@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Looks at a Job and its pods whenever the cluster tells of a change, and at its events as long as it does not begin.
+ * Watches a Job and its pods, and polls their events while the container has not started.
  *
  * <p>Threads: the listener is called on the scheduler's threads, one call at a time.
  */
 final class JobWatch implements AutoCloseable {
-    /** Events are not watched: they matter only while nothing else happens. */
+    /** Events are polled rather than watched, because they matter only while the Job is waiting. */
     private static final Duration WHILE_WAITING = Duration.ofSeconds(5);
 
     private final Cluster cluster;
@@ -38,15 +38,15 @@ final class JobWatch implements AutoCloseable {
     private boolean planned;
     private boolean closed;
 
-    /** Hears how it stands. */
+    /** Receives the state of the Job. */
     interface Listener {
-        /** It is there, and stands so. */
+        /** The Job exists and is in this state. */
         void stands(JobState state);
 
-        /** It is not there any more. */
+        /** The Job was deleted. */
         void gone();
 
-        /** The cluster does not answer, or refuses; it is asked again. */
+        /** The cluster is unreachable or has rejected a request. The request is retried. */
         void trouble(KubeException why);
     }
 

@@ -15,13 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Hands a container's log on, line by line and each once, however often it breaks off.
+ * Forwards a container's log line by line. Each line is forwarded once, however often the stream is interrupted.
  *
- * <p>Thread-safe; lines are handed on one at a time.
+ * <p>Thread-safe; lines are forwarded one at a time.
  */
 final class LogFollower {
     private static final Duration PAUSE = Duration.ofSeconds(2);
-    /** What Jenkins writes to disk for each line, and people read. */
+    /** Longer lines are truncated, because Jenkins stores every line and users have to read it. */
     private static final int LONGEST = 4000;
 
     private final Cluster cluster;
@@ -35,7 +35,7 @@ final class LogFollower {
     private boolean ending;
     private boolean over;
 
-    /** @param redaction takes out what no log may have in it, whoever wrote it there */
+    /** @param redaction removes secrets from each line, whatever process printed them */
     LogFollower(Cluster cluster, Scheduler scheduler, Redaction redaction, Consumer<String> lines) {
         this.cluster = cluster;
         this.scheduler = scheduler;
@@ -43,7 +43,7 @@ final class LogFollower {
         this.lines = lines;
     }
 
-    /** Begins, unless it has begun. */
+    /** Starts following the log, unless it has already started. */
     synchronized void begin(String namespace, String pod) {
         if (source == null && !over) {
             source = new LogSource(namespace, pod, JobManifest.CONTAINER, Optional.empty());
@@ -52,9 +52,9 @@ final class LogFollower {
     }
 
     /**
-     * The container has ended: what is there is read to its end, which does not come again.
+     * Called when the container has ended. The log is read to its end and is not reopened after that.
      *
-     * @return when that is done, or cannot be
+     * @return completes when the log was read, or cannot be read
      */
     CompletableFuture<Void> end() {
         synchronized (this) {
@@ -66,7 +66,7 @@ final class LogFollower {
         return read;
     }
 
-    /** Hands nothing more on. */
+    /** Stops forwarding lines. */
     synchronized void close() {
         over = true;
         open.close();
@@ -103,7 +103,10 @@ final class LogFollower {
         }
     }
 
-    /** An end may be that of the container, or of the patience of something in between: the Job says which. */
+    /**
+     * The stream may have closed because the container ended, or because a proxy timed out. Only the Job's status shows
+     * which.
+     */
     private synchronized void broke(Optional<KubeException> cause) {
         boolean lost = cause.isPresent() && !cause.get().passing();
         if (ending && cause.isEmpty() || lost) {

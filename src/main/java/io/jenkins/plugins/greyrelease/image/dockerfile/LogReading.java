@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Puts a log that is read in several pieces together: each begins with the second in which the last one broke off, so
- * that some lines come again. Times of a container's lines only grow, and several lines may have the same.
+ * Removes duplicates from a log that is read in several requests. Each request starts at the second in which the
+ * previous one was interrupted, so some lines are repeated. The timestamps of a container's lines never decrease, and
+ * several lines may share one.
  *
- * <p>Example: after lines at 1.2, 1.5, 1.5 the log breaks; read again from second 1 on, it begins with 1.2, 1.5, 1.5,
- * which are passed over, and goes on with the first that is new.
+ * <p>Example: the stream breaks after lines at 1.2, 1.5 and 1.5. Read again from second 1, it repeats these three
+ * lines, which are skipped.
  *
  * <p>Not thread-safe.
  */
@@ -23,7 +24,7 @@ final class LogReading {
     private int atLast;
     private int repeated;
 
-    /** From when on to read; empty: from the beginning. The piece that comes now begins there. */
+    /** Starts a new request and returns the time to read from; empty to read from the start of the log. */
     Optional<Instant> begin() {
         repeated = 0;
         return Optional.ofNullable(last);

@@ -12,13 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Finds an image that somebody else pushed a moment ago. A project of Harbor may let nobody pull it before its scan.
+ * Finds an image that the builder has just pushed. A Harbor project may block pulls until the image has been scanned.
  */
 record PushedImage(Registry registry, String repository, Scheduler scheduler, Consumer<String> log) {
     private static final Duration PAUSE = Duration.ofSeconds(10);
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
-    /** @return empty if it is not there; fails if it cannot be pulled after ten minutes */
+    /** @return empty if the image does not exist; fails if it still cannot be pulled after ten minutes */
     CompletableFuture<Optional<Descriptor>> find(String digest) {
         return find(digest, scheduler.elapsed(), true);
     }

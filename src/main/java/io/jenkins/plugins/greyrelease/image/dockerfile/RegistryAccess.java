@@ -18,13 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The ways to the registries that a build has to do with. A {@code RUN} can read what the builder signs in with, so
- * that is a token for just these repositories where the registry gives one that outlasts the build: the image is pushed
- * at its end.
+ * Provides the builder's access to the registries of a build. A {@code RUN} instruction can read the builder's
+ * credentials, so the builder gets a token for only the needed repositories if possible. That token must outlast the
+ * build, because the image is pushed at the end.
  */
 record RegistryAccess(BuildCluster buildCluster, Consumer<String> log) {
 
-    /** To the registry of the image that is built, and to those of the images that it is built from. */
+    /** The access to the target's registry, and to the registries of the images that the Dockerfile refers to. */
     CompletableFuture<List<BuildOrder.Door>> to(ImageRef target, Collection<ImageRef> images) {
         Map<String, Set<String>> repositories = new LinkedHashMap<>();
         repositories.put(target.registry(), new LinkedHashSet<>(List.of(target.repository())));
@@ -49,7 +49,7 @@ record RegistryAccess(BuildCluster buildCluster, Consumer<String> log) {
         return doors;
     }
 
-    /** As whom a builder is there. */
+    /** The registry with the credentials that are configured for builds, if there are any. */
     private Member builders(Member member) {
         return buildCluster
                 .where()

@@ -1,2 +1,5 @@
-/** Images from Dockerfiles: what a Job in a cluster needs to build one, how it is started, followed and explained. */
+/**
+ * Builds images from Dockerfiles in a Kubernetes Job: creates the Job and its objects, watches it, and explains its
+ * failures.
+ */
 package io.jenkins.plugins.greyrelease.image.dockerfile;

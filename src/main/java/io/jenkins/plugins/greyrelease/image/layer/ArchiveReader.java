@@ -22,11 +22,11 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * Unpacks an artifact. Its files get numbers for names, so that no name of the archive touches this machine: neither
- * its folders, nor its links, nor its locale.
+ * Unpacks an artifact. The files are stored under numbers, so that entry names never interact with this machine's
+ * directories, links or locale.
  */
 final class ArchiveReader {
-    /** What can be unpacked, for messages. */
+    /** The supported formats, for messages. */
     static final String KNOWN = "a .jar, .war, .zip, .tar, .tar.gz or .tgz, or a folder";
 
     private static final int OWNER_RUNS = 0100;
@@ -44,12 +44,12 @@ final class ArchiveReader {
     }
 
     /**
-     * Unpacks one.
+     * Unpacks an archive.
      *
-     * @param name as the user named it
-     * @param folder exists and is empty
-     * @return what is in it, in its order
-     * @throws LayerException if it is no archive, or holds what must not be unpacked
+     * @param name the archive's name as the user specified it
+     * @param folder an existing, empty directory
+     * @return the entries, in archive order
+     * @throws LayerException if the file is not a valid archive, or has an entry that must not be unpacked
      */
     static List<FoundFile> unpack(Path archive, String name, Path folder) throws IOException {
         ArchiveReader unpacking = new ArchiveReader(archive, name, folder);
@@ -95,12 +95,12 @@ final class ArchiveReader {
         try {
             return ZipFile.builder().setPath(archive).get();
         } catch (IOException e) {
-            // it says only so when it is none
+            // The library reports an invalid archive only as a plain IOException.
             throw new LayerException(name + ": is no archive of its kind: " + e.getMessage());
         }
     }
 
-    /** Some tools write names as their own machine has them, and say so nowhere. */
+    /** Some tools write entry names in their platform's encoding without declaring it. */
     private String named(ZipArchiveEntry entry) throws LayerException {
         if (entry.getNameSource() == ZipArchiveEntry.NameSource.NAME) {
             try {
@@ -136,14 +136,14 @@ final class ArchiveReader {
         }
     }
 
-    /** Whether a link leads to something, {@link LayerFileCollector} sees once all is known. */
+    /** {@link LayerFileCollector} checks the link's target later, when all files are known. */
     private void link(String path, String to) {
         add(FoundFile.link(path, null, to, true));
     }
 
     private void add(FoundFile each) {
         if (!each.path().isEmpty()) {
-            // of two for one path the later one is meant
+            // If two entries have the same path, the later entry wins.
             found.remove(each.path());
             found.put(each.path(), each);
         }

@@ -3,13 +3,13 @@ package io.jenkins.plugins.greyrelease.image.layer;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The layers of an unpacked artifact, from what changes seldom to what changes with each build. */
+/** The layers of an unpacked artifact, from the least to the most frequently changing. */
 enum ArtifactLayer {
-    /** Libraries of fixed versions, and what starts a Spring Boot application. */
+    /** Released libraries, and the Spring Boot loader. */
     DEPENDENCIES,
-    /** Libraries in the making. */
+    /** SNAPSHOT libraries. */
     SNAPSHOTS,
-    /** All that is no code. */
+    /** All files that are not code. */
     RESOURCES,
     /** The application's own code. */
     CLASSES;
@@ -17,7 +17,7 @@ enum ArtifactLayer {
     private static final Pattern LIBRARY = Pattern.compile("(?:.*/)?(?:lib|libs|node_modules|vendor)/.*");
     private static final String SPRING_LOADER = "org/springframework/boot/loader/";
 
-    /** Where a file goes. */
+    /** The layer for a file. */
     static ArtifactLayer of(String path) {
         if (LIBRARY.matcher(path).matches() && !path.contains("WEB-INF/classes/")) {
             return path.contains("-SNAPSHOT") ? SNAPSHOTS : DEPENDENCIES;
@@ -28,7 +28,7 @@ enum ArtifactLayer {
         return path.endsWith(".class") ? CLASSES : RESOURCES;
     }
 
-    /** Its name where the artifact's layers are called so. */
+    /** The name of this layer, prefixed with the artifact's layer name. */
     String called(String artifact) {
         return artifact + " " + name().toLowerCase(Locale.ROOT);
     }

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What new layers come upon.
+ * The base image's files that new layers are added to.
  *
- * @param base what the image below has, as far as it matters to them; not to be changed
- * @param writable folders that get another owner, absolute
+ * @param base the relevant part of the base image's file tree; must not be modified
+ * @param writable the absolute paths of directories that get a new owner
  * @param uid their owner
  * @param gid their group
  */
@@ -19,15 +19,17 @@ public record BaseFiles(FileTree base, List<String> writable, long uid, long gid
     private static final long serialVersionUID = 1L;
     private static final int OWNER_WRITES = 0700;
 
-    /** No image, and nothing wanted. */
+    /** No base image and no writable directories. */
     public static final BaseFiles NONE = new BaseFiles(new FileTree(), List.of(), 0, 0);
 
     public BaseFiles {
-        // plain lists travel everywhere
+        // An ArrayList can always be serialized for an agent.
         writable = new ArrayList<>(writable);
     }
 
-    /** The folder as it is to be: one that is there keeps its permissions. */
+    /**
+     * The directory with its new owner. An existing directory keeps its permissions, and the owner gets full access.
+     */
     FileNode owned(FileNode before) {
         return new FileNode(Kind.FOLDER, before.mode() | OWNER_WRITES, uid, gid, "");
     }

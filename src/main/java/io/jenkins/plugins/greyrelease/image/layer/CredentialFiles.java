@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Tells files that look like credentials: what is once in a layer stays in it, for everybody who may pull the image.
+ * Detects files that look like credentials. A file in a layer stays readable for anyone who can pull the image.
  *
- * <p>Does not look into archives that stay archives, nor for secrets in the midst of other texts.
+ * <p>Does not search archives that are not unpacked, or look for secrets inside other text files.
  */
 final class CredentialFiles {
     private static final Set<String> NAMES = Set.of(
@@ -32,11 +32,11 @@ final class CredentialFiles {
             "credentials.xml",
             "master.key");
 
-    /** Files that are credentials in one folder and harmless in another. */
+    /** Files that are credentials in one directory and harmless in another. */
     private static final Pattern PLACES = Pattern.compile(
             "(?:.*/)?(?:\\.docker/config\\.json|\\.kube/config|\\.aws/credentials|\\.ssh/[^/]+|\\.m2/settings\\.xml)");
 
-    /** {@code .env.production} is one, {@code .env.example} is not. */
+    /** Matches {@code .env.production}, but not {@code .env.example}. */
     private static final Pattern ENVIRONMENT = Pattern.compile("\\.env\\.(?!example$|sample$|template$|dist$)[^/]+");
 
     private static final Pattern KEYS = Pattern.compile(".*\\.(?:pem|key|crt|p8)");
@@ -45,9 +45,9 @@ final class CredentialFiles {
     private CredentialFiles() {}
 
     /**
-     * Why a file looks like credentials; empty: it does not.
+     * The reason why a file looks like credentials; empty if it does not.
      *
-     * @param path of the file with {@code /}, from where the search began
+     * @param path the file's path with {@code /} separators, relative to the root of the search
      */
     static Optional<String> reason(String path, Path file) throws IOException {
         String small = path.toLowerCase(Locale.ROOT);

@@ -7,17 +7,17 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Which files a {@code .dockerignore} leaves out: of the lines that match a file, or a folder it is in, the last one
- * counts, and {@code !} takes a file back. Patterns begin at the folder of the file; {@code *} and {@code ?} stay
- * within a name, {@code **} goes through any number of folders.
+ * The rules of a {@code .dockerignore} file. The last line that matches a file or one of its parent directories wins,
+ * and {@code !} includes a file again. Patterns are relative to the directory of the {@code .dockerignore}; {@code *}
+ * and {@code ?} match within one name, and {@code **} matches any number of directories.
  *
- * <p>Own code: the one reader on Maven Central (docker-java) comes with a whole Docker client and a second cryptography
- * library, and the rules of Git's files, which others read, are different ones.
+ * <p>Implemented here because the only parser on Maven Central (docker-java) brings a whole Docker client and a second
+ * cryptography library. Other libraries parse {@code .gitignore}, which has different rules.
  */
 final class DockerIgnore {
     static final String FILE = ".dockerignore";
 
-    /** Leaves nothing out. */
+    /** Ignores nothing. */
     static final DockerIgnore NOTHING = new DockerIgnore(List.of(), problem -> {});
 
     private record Rule(Pattern files, boolean takesBack) {}
@@ -25,9 +25,9 @@ final class DockerIgnore {
     private final List<Rule> rules = new ArrayList<>();
 
     /**
-     * Reads the file.
+     * Parses the lines of the file.
      *
-     * @param bad hears of each line that is no pattern
+     * @param bad receives a message for each invalid pattern
      */
     DockerIgnore(List<String> lines, Consumer<String> bad) {
         for (String line : lines) {
@@ -41,7 +41,7 @@ final class DockerIgnore {
                 continue;
             }
             try {
-                // a folder that matches takes along what is in it
+                // A matching directory includes its contents.
                 rules.add(new Rule(Pattern.compile(regex(pattern) + "(?:/.*)?", Pattern.DOTALL), takesBack));
             } catch (PatternSyntaxException e) {
                 bad.accept(FILE + ": '" + text + "' is no pattern: " + e.getDescription());
@@ -49,7 +49,7 @@ final class DockerIgnore {
         }
     }
 
-    /** @param path with {@code /}, from the folder of the file */
+    /** @param path with {@code /} separators, relative to the directory of the {@code .dockerignore} */
     boolean ignores(String path) {
         boolean ignored = false;
         for (Rule rule : rules) {
@@ -60,7 +60,7 @@ final class DockerIgnore {
         return ignored;
     }
 
-    /** As Go's {@code filepath.Clean}, without the slashes around it. */
+    /** Like Go's {@code filepath.Clean}, but also removes leading and trailing slashes. */
     private static String cleaned(String pattern) {
         List<String> parts = new ArrayList<>();
         for (String part : pattern.split("/")) {

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Names of files as text. On an agent without a locale Java takes every letter beyond ASCII for a question mark,
- * although it opens the file; the bytes of the name are right.
+ * Converts file names to strings. On an agent without a locale, Java decodes every non-ASCII character as a question
+ * mark, although it keeps the correct bytes of the name and can open the file.
  */
 final class FileNames {
     private static final boolean WINDOWS = File.separatorChar == '\\';
@@ -22,9 +22,9 @@ final class FileNames {
     private FileNames() {}
 
     /**
-     * A path with {@code /}.
+     * The path with {@code /} separators.
      *
-     * @throws LayerException if its name is not in UTF-8, as names in images are
+     * @throws LayerException if the name is not valid UTF-8, which images require
      */
     static String of(Path path) throws LayerException {
         String text = path.toString();
@@ -34,7 +34,7 @@ final class FileNames {
         return isAscii(text) || localeIsUtf8() && text.indexOf('\uFFFD') < 0 ? text : decoded(path);
     }
 
-    /** The file or folder of this name, if it is there; the name has {@code /}. */
+    /** The file or directory with this {@code /}-separated name, if it exists. */
     static Optional<Path> find(Path folder, String name) throws IOException {
         if (WINDOWS || isAscii(name) || localeIsUtf8()) {
             Path path = folder.resolve(name).normalize();
@@ -65,13 +65,13 @@ final class FileNames {
         }
     }
 
-    /** The last name of a path; a root has none. */
+    /** The last element of a path; empty for a root. */
     static String last(Path path) throws LayerException {
         Path name = path.getFileName();
         return name == null ? "" : of(name);
     }
 
-    /** Of the machine that has the files. */
+    /** The root directory of the path's file system. */
     static Path root(Path path) {
         return path.getFileSystem().getRootDirectories().iterator().next();
     }
@@ -84,7 +84,7 @@ final class FileNames {
         return "UTF-8".equalsIgnoreCase(System.getProperty("sun.jnu.encoding"));
     }
 
-    /** Java tells the bytes of a name only in its address. */
+    /** Java exposes the raw bytes of a name only through its URI. */
     private static String decoded(Path path) throws LayerException {
         String address = root(path).resolve(path).toUri().getRawPath();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

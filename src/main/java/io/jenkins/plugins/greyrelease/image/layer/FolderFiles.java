@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Finds all that is in a folder; links stay links. */
+/** Lists the contents of a directory recursively, without following symbolic links. */
 final class FolderFiles {
     private final Path folder;
     private final Path real;
@@ -22,7 +22,7 @@ final class FolderFiles {
         this.ignore = ignore;
     }
 
-    /** In the order of their names. */
+    /** Returns the entries sorted by name. */
     static List<FoundFile> in(Path folder, DockerIgnore ignore) throws IOException {
         return new FolderFiles(folder, ignore).all();
     }
@@ -56,12 +56,15 @@ final class FolderFiles {
         }
         Path file = Files.isRegularFile(target) ? target : null;
         boolean stays = !said.isAbsolute() && around.resolve(said).normalize().startsWith(folder.normalize());
-        // where the folder lies on this machine means nothing in an image
+        // Make the link relative, because local paths have no meaning in an image.
         Path to = stays ? said : around.relativize(folder.resolve(real.relativize(target)));
         return FoundFile.link(path, file, FileNames.of(to), false);
     }
 
-    /** Where a link leads; the root if that is nothing, or no file: what is open in a process has no path. */
+    /**
+     * The real target of a link. Returns the root if the target does not exist or has no path, such as a process's open
+     * pipe.
+     */
     private static Path real(Path link) {
         try {
             return link.toRealPath();
@@ -70,7 +73,10 @@ final class FolderFiles {
         }
     }
 
-    /** By what the file itself says, whoever asks; where files say nothing of the kind, none is. */
+    /**
+     * Whether the owner's execute bit is set, regardless of the current user. False on file systems without POSIX
+     * permissions.
+     */
     static boolean isRunnable(Path file) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
         return view != null && view.readAttributes().permissions().contains(PosixFilePermission.OWNER_EXECUTE);

@@ -10,13 +10,14 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Something that is to go into a layer.
+ * A file, directory or link to add to a layer.
  *
- * @param path with {@code /}, from the folder or archive it was found in
- * @param file where its content lies; null for folders, and for links to what is not a file there
- * @param link where it leads, if it is a link
- * @param runnable whether its owner may run it
- * @param outward whether it is a link that leads out of what it was found in, or to nothing there
+ * @param path with {@code /} separators, relative to the directory or archive in which it was found
+ * @param file the location of the content; null for directories, and for links whose target is not a file in the same
+ *     source
+ * @param link the target, if this is a link
+ * @param runnable whether the owner may execute the file
+ * @param outward whether this is a link whose target is outside the source directory or archive, or missing from it
  */
 record FoundFile(String path, Kind kind, @CheckForNull Path file, String link, boolean runnable, boolean outward) {
     static FoundFile folder(String path) {
@@ -36,7 +37,7 @@ record FoundFile(String path, Kind kind, @CheckForNull Path file, String link, b
         return Objects.requireNonNull(file, () -> path + " has no content");
     }
 
-    /** Folders come with what is in them; only empty ones have to be named. */
+    /** Removes non-empty directories from the list, because their contents imply them. */
     static List<FoundFile> withoutFullFolders(List<FoundFile> all) {
         Set<String> full = new HashSet<>();
         for (FoundFile each : all) {

@@ -4,14 +4,14 @@ import io.jenkins.plugins.greyrelease.image.ImageRef;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What paths and references in a build look like. */
+/** Validates the paths and image references of a build. */
 public final class ImageNamePatterns {
-    /** Said of a path in an image that is none. */
+    /** The error message for an invalid path in an image. */
     public static final String ABSOLUTE = "must be an absolute path in the image, such as /opt/app, without '..'";
 
     private ImageNamePatterns() {}
 
-    /** What is wrong with an image's name; empty: nothing. */
+    /** The error message for an invalid image reference; empty if it is valid. */
     public static Optional<String> imageProblem(String text) {
         try {
             ImageRef.of(text);
@@ -21,12 +21,12 @@ public final class ImageNamePatterns {
         }
     }
 
-    /** Whether it is an absolute path with {@code /} that stays where it says. */
+    /** Whether the path is absolute, uses {@code /} separators, and has no {@code ..} segment. */
     public static boolean isAbsolute(String path) {
         return path.startsWith("/") && !path.contains("\\") && !climbs(path);
     }
 
-    /** Whether it is a relative path that stays inside of where it begins. */
+    /** Whether the path is relative and cannot leave its starting directory. */
     public static boolean isInside(String path) {
         return !path.startsWith("/") && !path.contains("\\") && !path.matches("[A-Za-z]:.*") && !climbs(path);
     }

@@ -12,11 +12,11 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
- * Writes the archive of a layer. Its bytes are a promise: the same items give the same ones for good, since whoever
- * changes them sends all layers of all users again.
+ * Writes the tar archive of a layer. The output must never change for the same items, because new digests would make
+ * all users upload all their layers again.
  */
 final class LayerArchive {
-    /** One second after 1970 began: some tools take 0 for no time. */
+    /** One second after the epoch, because some tools treat 0 as a missing time. */
     private static final long TIME = 1000;
 
     private static final List<String> TIMES = List.of("mtime", "atime", "ctime", "LIBARCHIVE.creationtime");
@@ -25,7 +25,7 @@ final class LayerArchive {
 
     private LayerArchive() {}
 
-    /** @param items folders before what is in them */
+    /** @param items each directory before its contents */
     static void write(List<Item> items, OutputStream out) throws IOException {
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(out, StandardCharsets.UTF_8.name())) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);

@@ -2,11 +2,14 @@ package io.jenkins.plugins.greyrelease.image.layer;
 
 import java.io.IOException;
 
-/** The files do not make layers; the message says why and what to do. It travels from the machine with the files. */
+/**
+ * Layers cannot be made from the files. The message gives the reason and a remedy. The exception is serialized from the
+ * machine that has the files.
+ */
 public final class LayerException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** @param message for the user, whole sentences */
+    /** @param message for the user, in complete sentences */
     public LayerException(String message) {
         super(message);
     }

@@ -13,16 +13,19 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the files of an order and says in which layer each goes. Files that look like credentials are refused, all of
- * them at once.
+ * Finds the files of a {@link LayerOrder} and assigns each to a layer. Files that look like credentials are rejected,
+ * all in one error.
  */
 final class LayerFileCollector {
-    /** More names in one message help nobody. */
+    /** The maximum number of file names in one message. */
     private static final int SHOWN = 20;
 
     private static final int LONGEST_IGNORE = 1 << 20;
     private static final String SPRING_BOOT = "org.springframework.boot.loader.";
-    /** What Spring Boot looks for under this name in the jar, beside it, and in {@code config} beside it. */
+    /**
+     * The configuration files that Spring Boot looks for in the jar, next to it, and in a {@code config} directory next
+     * to it.
+     */
     private static final Pattern PROPERTIES =
             Pattern.compile("(?:application|bootstrap)(?:-[^/]*)?\\.(?:properties|xml|ya?ml)");
 
@@ -37,8 +40,8 @@ final class LayerFileCollector {
     private String home = "";
 
     /**
-     * @param root where the order's paths begin
-     * @param scratch an empty folder for what has to be unpacked
+     * @param root the directory that the order's paths are relative to
+     * @param scratch an empty directory for unpacking
      */
     LayerFileCollector(Path root, LayerOrder order, Path scratch) throws IOException {
         this.root = root.toRealPath();
@@ -48,9 +51,9 @@ final class LayerFileCollector {
     }
 
     /**
-     * Reads the folders.
+     * Reads the directories.
      *
-     * @throws LayerException with everything that is wrong
+     * @throws LayerException with all problems
      */
     LayerPlan gather() throws IOException {
         for (Part part : order.parts()) {
@@ -77,7 +80,7 @@ final class LayerFileCollector {
         return plan;
     }
 
-    /** How the artifact is started. */
+    /** The information needed to start the artifact. */
     MadeLayers.Start start() {
         return new MadeLayers.Start(jar.mainClass(), started);
     }
@@ -105,7 +108,7 @@ final class LayerFileCollector {
     private void files(Part part, Path source, String shown) throws IOException {
         plan.begin(part.layer());
         if (!Files.isDirectory(source)) {
-            // a file that is named itself is wanted, whatever it is called
+            // A file that is listed explicitly is included, even if its name suggests credentials.
             FoundFile file = FoundFile.file(FileNames.last(source), source, FolderFiles.isRunnable(source));
             plan.put(part.layer(), plan.named(part.to(), file.path()), with(file, part.mode()), shown);
             return;
@@ -121,7 +124,8 @@ final class LayerFileCollector {
     }
 
     /**
-     * In the folder of the classes it would stand for the file of that name in the jar, whose settings would be gone.
+     * Moves Spring Boot configuration files to {@code config/}. In the class directory they would replace the jar's
+     * files of the same name, whose settings would be lost.
      */
     private String inside(Part part, String path) {
         boolean beside = part.kind() == Kind.CONFIGURATION

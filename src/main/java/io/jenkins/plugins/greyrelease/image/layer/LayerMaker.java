@@ -22,10 +22,10 @@ import java.util.zip.GZIPOutputStream;
 /**
  * Makes layers on the machine that has the files. The same files give the same bytes, on every machine and at any time.
  *
- * <p>Threads: blocks; any number at once, each with a folder of its own.
+ * <p>Threads: blocking. Calls may run concurrently if each has its own output directory.
  */
 public final class LayerMaker {
-    /** As Linux and Windows say it. */
+    /** The messages for a full disk on Linux and Windows. */
     private static final Pattern FULL =
             Pattern.compile("No space left|[Nn]ot enough space|Disk quota exceeded|File too large");
 
@@ -34,10 +34,10 @@ public final class LayerMaker {
     /**
      * Makes the layers of an order.
      *
-     * @param workspace where the order's folder lies
-     * @param into an empty folder that gets the layers' files; whoever hands it in deletes it
-     * @throws LayerException with everything that is wrong with the files
-     * @throws IOException if something cannot be read or written
+     * @param workspace the directory that the order's paths are relative to
+     * @param into an empty directory for the layer files; the caller deletes it
+     * @throws LayerException with all problems with the files
+     * @throws IOException if a read or write fails
      */
     public static MadeLayers make(Path workspace, LayerOrder order, Path into) throws IOException {
         Path root = workspace.resolve(order.folder()).normalize();
@@ -79,7 +79,7 @@ public final class LayerMaker {
         return new LayerFile(name, file.toString(), digest(packed), digest(plain), Files.size(file), files);
     }
 
-    /** Deletes a folder with all that is in it; nothing if it is not there. */
+    /** Deletes a directory recursively, if it exists. */
     public static void delete(Path folder) throws IOException {
         if (!Files.exists(folder)) {
             return;

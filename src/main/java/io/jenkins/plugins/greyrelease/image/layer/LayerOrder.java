@@ -5,66 +5,68 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What files become layers of an image. It travels to the machine that has the files.
+ * Specifies which files become the layers of an image. It is serialized to the machine that has the files.
  *
- * @param folder where the paths of the parts begin, from the workspace; empty: the workspace itself
- * @param parts in the order of the layers; those of the same layer come together
- * @param allowed files that may go into a layer although they look like credentials, as they are named when refused
- * @param ground what the layers come upon
+ * @param folder the directory that the parts' paths are relative to, itself relative to the workspace; empty for the
+ *     workspace
+ * @param parts in layer order; parts with the same layer name are merged
+ * @param allowed files to include although they look like credentials, named as in the error message
+ * @param ground the base image's files
  */
 public record LayerOrder(String folder, List<Part> parts, List<String> allowed, BaseFiles ground)
         implements Serializable {
     private static final long serialVersionUID = 1L;
 
-    /** An order for layers that come upon nothing. */
+    /** Specifies layers without a base image. */
     public LayerOrder(String folder, List<Part> parts, List<String> allowed) {
         this(folder, parts, allowed, BaseFiles.NONE);
     }
 
-    /** The same upon something. */
+    /** The same specification on another base. */
     public LayerOrder on(BaseFiles other) {
         return new LayerOrder(folder, parts, allowed, other);
     }
 
     public LayerOrder {
-        // plain lists travel everywhere
+        // An ArrayList can always be serialized for an agent.
         parts = new ArrayList<>(parts);
         allowed = new ArrayList<>(allowed);
     }
 
-    /** How a part becomes files. */
+    /** The way in which a part's source is expanded to files. */
     public enum Kind {
-        /** A file under its new name, or all that is in a folder. */
+        /** A single file under its new name, or the contents of a directory. */
         FILES,
         /**
-         * As {@code FILES}, for an application's configuration: beside a Spring Boot application it adds to its own.
+         * Like {@code FILES}, for an application's configuration. For a Spring Boot application, the files supplement
+         * the packaged configuration instead of replacing it.
          */
         CONFIGURATION,
-        /** All that is in a folder but what its {@code .dockerignore} leaves out. */
+        /** The contents of a directory, except what its {@code .dockerignore} excludes. */
         CONTEXT,
         /**
-         * A jar, war, zip, tar or tar.gz unpacked, or a folder: dependencies, resources and classes in layers of their
-         * own.
+         * An unpacked jar, war, zip, tar or tar.gz, or a directory. Dependencies, resources and classes go into
+         * separate layers.
          */
         ARTIFACT
     }
 
-    /** Whether files can be run. */
+    /** Whether files are executable. */
     public enum Mode {
-        /** As their owner can run them. */
+        /** Keep the owner's execute bit of each file. */
         AS_THEY_ARE,
-        /** All of them. */
+        /** All files are executable. */
         RUNNABLE,
-        /** None of them. */
+        /** No file is executable. */
         PLAIN
     }
 
     /**
-     * Some files.
+     * A source of files and its destination.
      *
-     * @param layer its name; that of an artifact is a prefix
-     * @param from file or folder, relative
-     * @param to absolute path in the image: of the file, or of the folder the files go into
+     * @param layer the name of the layer; for an artifact, the prefix of its layers' names
+     * @param from the relative path of a file or directory
+     * @param to the absolute path in the image of the file, or of the directory for the files
      */
     public record Part(String layer, Kind kind, String from, String to, Mode mode) implements Serializable {
         private static final long serialVersionUID = 1L;

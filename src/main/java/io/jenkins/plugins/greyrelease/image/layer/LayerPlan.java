@@ -13,10 +13,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What goes into which layer, and what the image has then. Files go where {@code COPY} in a Dockerfile brings them:
- * links on the way are followed, and folders that are there stay as they are. Owners and permissions of files are
- * always the same, so that a checkout with another umask makes the same image; only whether a file can be run counts,
- * as in Git.
+ * Assigns files to layers and tracks the resulting file tree. Files are placed as by {@code COPY} in a Dockerfile:
+ * links in the target path are followed, and existing directories are unchanged. Owners and permissions of files are
+ * fixed, so that a checkout with another umask makes the same image. As in Git, only the executable bit is preserved.
  */
 final class LayerPlan {
     /** The layer of {@link BaseFiles#writable}. */
@@ -24,7 +23,7 @@ final class LayerPlan {
 
     private static final int RUNNABLE = 0755;
     private static final int PLAIN = 0644;
-    /** Filled when a container starts. */
+    /** Directories that are populated when a container starts. */
     private static final List<String> MOUNTED = List.of("dev/", "proc/", "run/", "sys/", "var/run/");
 
     private final FileTree tree;
@@ -33,14 +32,14 @@ final class LayerPlan {
     private final Map<String, String> outward = new TreeMap<>();
 
     /**
-     * Something in a layer.
+     * An entry of a layer.
      *
-     * @param path in the image, without a slash at its beginning
-     * @param file where its content lies; null for folders and links
+     * @param path in the image, without a leading slash
+     * @param file the location of the content; null for directories and links
      */
     record Item(String path, FileNode node, @CheckForNull Path file) {}
 
-    /** @param problems hears what cannot go where it should */
+    /** @param problems receives a message for each entry that cannot be placed */
     LayerPlan(BaseFiles ground, List<String> problems) {
         this.tree = ground.base().copy();
         this.problems = problems;
@@ -56,17 +55,20 @@ final class LayerPlan {
         }
     }
 
-    /** Gives a layer its place in the order. */
+    /** Adds a layer after the existing layers, unless it already exists. */
     void begin(String layer) {
         layers.computeIfAbsent(layer, name -> new TreeMap<>());
     }
 
-    /** How many layers there are. */
+    /** The number of layers. */
     int size() {
         return layers.size();
     }
 
-    /** Where a single file goes: into a folder that is there under its own name, as with {@code COPY}. */
+    /**
+     * The target path of a single file. If the destination is a directory, the file keeps its name, as with
+     * {@code COPY}.
+     */
     String named(String to, String name) {
         String path = tree.follow(to);
         boolean folder =
@@ -75,10 +77,10 @@ final class LayerPlan {
     }
 
     /**
-     * Puts something into a layer.
+     * Adds an entry to a layer.
      *
-     * @param target absolute path in the image
-     * @param shown its name for messages
+     * @param target the absolute path in the image
+     * @param shown the entry's name in messages
      */
     void put(String layer, String target, FoundFile found, String shown) {
         String path;
@@ -131,9 +133,9 @@ final class LayerPlan {
     }
 
     /**
-     * The layers from the lowest to the uppermost, by name. Each has the folders on the way to its files, with the
-     * owners and permissions that they have in the image: whoever unpacks layers one by one gives those to them that he
-     * finds there.
+     * The layers from bottom to top, by name. Each layer includes the parent directories of its files, with their
+     * owners and permissions in the image, because a runtime that unpacks layers separately takes these attributes from
+     * the layer.
      */
     Map<String, List<Item>> layers() {
         Map<String, List<Item>> all = new LinkedHashMap<>();
@@ -152,7 +154,7 @@ final class LayerPlan {
         return all;
     }
 
-    /** Links that lead to what is not known here, by their names for messages; and where they lead. */
+    /** The links whose targets are not in the known file tree. Maps each link's name in messages to its target. */
     Map<String, String> outward() {
         Map<String, String> unknown = new TreeMap<>();
         outward.forEach((path, shown) -> {

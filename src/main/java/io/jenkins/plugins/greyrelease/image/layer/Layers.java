@@ -2,13 +2,13 @@ package io.jenkins.plugins.greyrelease.image.layer;
 
 import io.jenkins.plugins.greyrelease.image.BlobSource;
 
-/** Layers that were made, on whatever machine has the files. Closing it deletes them there; it never fails. */
+/** Finished layers on the machine that has the files. Closing deletes them there, and never fails. */
 public interface Layers extends AutoCloseable {
 
-    /** What was made. */
+    /** The description of the layers. */
     MadeLayers made();
 
-    /** A layer to be read, as often as it takes. */
+    /** A source that can read the layer any number of times. */
     BlobSource source(LayerFile layer);
 
     @Override

@@ -8,22 +8,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The layers that an order gave.
+ * The layers that were made from a {@link LayerOrder}.
  *
- * @param layers from the lowest to the uppermost; empty ones are left out
- * @param start how the artifact is started
- * @param outward links that lead to what is not in the layers: their names, and the paths in the image they lead to
- * @param checkout what the files around them were checked out from
+ * @param layers from bottom to top; empty layers are omitted
+ * @param outward the links whose targets are not in the layers, mapped to their target paths in the image
+ * @param checkout the Git origin of the workspace
  */
 public record MadeLayers(List<LayerFile> layers, Start start, Map<String, String> outward, Checkout checkout)
         implements Serializable {
     private static final long serialVersionUID = 1L;
 
     /**
-     * How an artifact is started.
+     * The information needed to start an artifact.
      *
-     * @param mainClass what its manifest names as its main class; empty: none
-     * @param byJar whether it takes {@link StartJar#PATH}
+     * @param mainClass the main class in its manifest; empty if there is none
+     * @param byJar whether it must be started through {@link StartJar#PATH}
      */
     public record Start(String mainClass, boolean byJar) implements Serializable {
         private static final long serialVersionUID = 1L;
@@ -34,7 +33,7 @@ public record MadeLayers(List<LayerFile> layers, Start start, Map<String, String
         outward = new TreeMap<>(outward);
     }
 
-    /** The same, with what they were checked out from. */
+    /** Returns a copy with this Git origin. */
     public MadeLayers of(Checkout from) {
         return new MadeLayers(layers, start, outward, from);
     }

@@ -21,20 +21,19 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * How an unpacked jar is started. Java heeds most of what a manifest says only in a jar, and classes for single
- * releases of Java only there: where a manifest says such things, a small jar that says them too starts the
- * application.
+ * A launcher for an unpacked jar. Java honours most manifest attributes, and multi-release classes, only inside a jar.
+ * If the manifest has such attributes, the application is started through a small jar that repeats them.
  *
- * @param mainClass what the manifest names; empty: nothing
- * @param said what Java heeds only in a jar; empty: nothing
- * @param releases files for single releases of Java
- * @param beside folder of the jar, whose other jars its manifest may name
+ * @param mainClass the main class in the manifest; empty if there is none
+ * @param said the attributes that Java honours only inside a jar
+ * @param releases the files for specific Java versions
+ * @param beside the jar's directory, which has the other jars that its Class-Path may list
  */
 public record StartJar(String mainClass, Map<Name, String> said, List<FoundFile> releases, Optional<Path> beside) {
-    /** Of something that is no jar. */
+    /** The value for an artifact that is not a jar. */
     static final StartJar NONE = new StartJar("", Map.of(), List.of(), Optional.empty());
 
-    /** Where it lies in the folder of the application. */
+    /** The path of the launcher in the application's directory. */
     public static final String PATH = "META-INF/start.jar";
 
     private static final String RELEASES = "META-INF/versions/";
@@ -44,7 +43,7 @@ public record StartJar(String mainClass, Map<Name, String> said, List<FoundFile>
             new Name("Add-Opens"),
             new Name("Enable-Native-Access"),
             new Name("Launcher-Agent-Class"));
-    /** The earliest time that archives can tell in every time zone. */
+    /** A fixed early time that ZIP archives can represent in every time zone. */
     private static final LocalDateTime TIME = LocalDateTime.of(1980, 2, 1, 0, 0);
 
     /** Reads the manifest, if there is one. */
@@ -84,11 +83,11 @@ public record StartJar(String mainClass, Map<Name, String> said, List<FoundFile>
     }
 
     /**
-     * What comes to the application's own files: the small jar, if it takes one, and the jars that the manifest names
-     * and that lie beside it.
+     * The files to add to the application: the launcher if one is needed, and the neighbouring jars that the manifest's
+     * Class-Path lists.
      *
-     * @param root nothing outside of it is taken
-     * @param scratch where the small jar is written
+     * @param root files outside this directory are never included
+     * @param scratch the directory to write the launcher to
      */
     List<FoundFile> files(Path root, Path scratch) throws IOException {
         List<FoundFile> files = new ArrayList<>();

@@ -1,2 +1,2 @@
-/** Files as layers of an image, made on the machine that has the files. */
+/** Makes image layers from files, on the machine that has the files. */
 package io.jenkins.plugins.greyrelease.image.layer;

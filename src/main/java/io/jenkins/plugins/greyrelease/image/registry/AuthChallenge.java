@@ -9,16 +9,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How a registry wants to be told who we are, as its header {@code WWW-Authenticate} says (RFC 9110, 11.6.1).
+ * A registry's authentication challenge, from its {@code WWW-Authenticate} header (RFC 9110, 11.6.1).
  *
- * @param bearer whether by a token, to be fetched first; otherwise by user and password
- * @param realm where tokens are; empty for user and password
- * @param service the registry in the token server's words; may be empty
+ * @param bearer true if a token must be fetched first; false for Basic authentication
+ * @param realm the URL of the token server; empty for Basic authentication
+ * @param service the token server's name for the registry; may be empty
  */
 record AuthChallenge(boolean bearer, String realm, String service) {
     private static final Pattern PARAMETER = Pattern.compile("(\\w+)=(?:\"((?:[^\"\\\\]|\\\\.)*)\"|([^\\s,]+))");
 
-    /** The one to answer: a token where one is offered, else user and password; empty where it is neither. */
+    /** Selects a challenge: Bearer if it is offered, otherwise Basic; empty if neither is offered. */
     static Optional<AuthChallenge> of(List<String> headers) {
         boolean basic = false;
         for (String header : headers) {

@@ -25,13 +25,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Who we are at one registry: user and password with each request, or a token for each scope, kept until shortly before
- * its end and fetched again when it is refused. The first answer of the registry says which.
+ * Authenticates requests to one registry, either with Basic credentials or with a token for each scope. The registry's
+ * first challenge decides which. A token is cached until shortly before it expires, and fetched again if it is
+ * rejected.
  *
- * <p>Thread-safe. Several calls that need the same token wait for one.
+ * <p>Thread-safe. Concurrent calls that need the same token share one token request.
  */
 final class Authorizer {
-    /** What the token specification takes where a token does not say how long it is good for. */
+    /** The lifetime that the token specification defines for a token without {@code expires_in}. */
     private static final long USUAL_SECONDS = 60;
 
     private static final Duration SPARE = Duration.ofSeconds(10);
@@ -43,8 +44,8 @@ final class Authorizer {
     private Optional<AuthChallenge> known = Optional.empty();
 
     /**
-     * @param secure whether the registry is reached by https, so that the token server has to be as well
-     * @param login asked for each token, so that what is rotated is taken up
+     * @param secure whether the registry uses HTTPS, in which case the token server must use it too
+     * @param login called for each token, so that rotated credentials take effect
      */
     Authorizer(HttpCaller caller, boolean secure, Supplier<ServiceLogin> login) {
         this.caller = caller;
@@ -63,20 +64,20 @@ final class Authorizer {
         }
     }
 
-    /** Whether we are nobody in particular. */
+    /** Whether there are no credentials. */
     boolean anonymous() {
         return current() instanceof ServiceLogin.Anonymous;
     }
 
-    /** The header with the account itself. */
+    /** The Authorization header with the account's own credentials. */
     Optional<String> account() {
         return current().header();
     }
 
     /**
-     * The header to send; empty as long as the registry has not asked for one.
+     * The Authorization header to send; empty until the registry has sent a challenge.
      *
-     * @param by fetches a token, if it needs one
+     * @param by used to fetch a token if one is needed
      */
     CompletableFuture<Optional<String>> header(HttpCaller by, TokenScope scope) {
         Optional<AuthChallenge> challenge;
@@ -99,16 +100,17 @@ final class Authorizer {
     }
 
     /**
-     * The header to send after a refusal.
+     * The Authorization header to send after a 401.
      *
-     * @param by fetches a token, if it needs one
-     * @param used what was sent
-     * @return empty if there is nothing better to send
+     * @param by used to fetch a token if one is needed
+     * @param used the header that was rejected
+     * @return empty if there is no other header to try
      */
     CompletableFuture<Optional<String>> afterRefusal(
             HttpCaller by, TokenScope scope, List<String> challenges, Optional<String> used) {
         synchronized (tokens) {
-            // Harbor offers tokens to those that come without one only: who was refused once with a token hears 'Basic'
+            // Keep a known Bearer challenge. Harbor sends one only for requests without a token, and sends 'Basic' when
+            // it rejects a token.
             known = known.filter(AuthChallenge::bearer).or(() -> AuthChallenge.of(challenges));
             if (known.isEmpty()) {
                 return CompletableFuture.completedFuture(Optional.empty());
@@ -124,7 +126,10 @@ final class Authorizer {
         return header(by, scope).thenApply(fresh -> fresh.equals(used) ? Optional.empty() : fresh);
     }
 
-    /** A new token to give away, whose whole life is left; empty where user and password are all there is, or less. */
+    /**
+     * Fetches a new token, with its full lifetime, for another client. Returns empty if the registry issues no tokens,
+     * or the credentials cannot be exchanged for one.
+     */
     CompletableFuture<Optional<Registry.Pass>> pass(TokenScope scope) {
         Optional<AuthChallenge> challenge;
         synchronized (tokens) {
@@ -145,7 +150,7 @@ final class Authorizer {
                         new Registry.Pass(new ServiceLogin.Bearer(token.value), Duration.ofSeconds(token.seconds))));
     }
 
-    /** Who to be; what keeps credentials may say that they are gone. */
+    /** The current credentials. Throws an {@link HttpFailure} if the credential store no longer has them. */
     private ServiceLogin current() {
         try {
             return login.get();
@@ -197,7 +202,7 @@ final class Authorizer {
                 .thenApply(this::token);
     }
 
-    /** Registries repeat what they were sent even here. */
+    /** Redacts the realm, because registries may echo credentials even there. */
     private static String quiet(String realm, ServiceLogin login) {
         return Redaction.of(login.header().stream().toList()).apply(realm);
     }
@@ -210,7 +215,7 @@ final class Authorizer {
         return address(address.toString());
     }
 
-    /** Distribution, docs/content/spec/auth/oauth.md: what is sent to get a token with another one. */
+    /** The body of a refresh token request; see Distribution, docs/content/spec/auth/oauth.md. */
     private static String refreshing(TokenScope scope, AuthChallenge challenge, ServiceLogin.Refresh login) {
         return "grant_type=refresh_token&client_id=grey-release&service=" + encoded(challenge.service()) + "&scope="
                 + encoded(String.join(" ", scope.words())) + "&refresh_token=" + encoded(login.token());

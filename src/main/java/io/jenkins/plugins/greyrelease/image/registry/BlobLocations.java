@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which repositories of a registry were seen to hold a blob: a few for each blob, the latest first, and no more blobs
- * than a process can bear; those that were asked for longest ago are forgotten first.
+ * An LRU cache of the repositories of a registry that are known to have a blob. It keeps a few repositories for each
+ * blob, the most recent first, and a limited number of blobs.
  *
  * <p>Thread-safe.
  */

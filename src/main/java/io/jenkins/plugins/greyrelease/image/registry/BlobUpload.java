@@ -19,18 +19,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /**
- * One upload of one blob: a session is opened, chunks are sent one after another, the session is ended with the digest.
+ * Uploads one blob: opens a session, sends the chunks in order, and completes the session with the digest.
  *
- * <p>After a cut nobody knows how much has arrived, so the registry is asked, and the upload goes on from there. Where
- * the session is gone it begins anew. A small blob goes with the request that ends the session, and so does any blob
- * where the registry refuses chunks.
+ * <p>After an interruption, it queries the registry for the uploaded offset and resumes from there. If the session is
+ * gone, it starts again. A small blob is sent in the request that completes the session, and so is any blob if the
+ * registry rejects chunks.
  *
- * <p>Its steps follow each other on the scheduler's threads; nothing runs at the same time as something else.
+ * <p>The steps run sequentially on the scheduler's threads.
  */
 final class BlobUpload {
     private static final Duration ENDING = Duration.ofMinutes(10);
     private static final Duration REQUEST = Duration.ofMinutes(1);
-    /** A link slower than this, in bytes a second, counts as broken. */
+    /** A connection slower than this, in bytes per second, counts as broken. */
     private static final int SLOWEST = 32 << 10;
 
     private static final int CREATED = 201;
@@ -46,18 +46,18 @@ final class BlobUpload {
     private final CompletableFuture<Void> result = new CompletableFuture<>();
 
     private URI session;
-    /** What was read last and has not arrived yet, as far as we know. */
+    /** The bytes that were read last and that the registry has not confirmed yet. */
     private ByteBuffer chunk = ByteBuffer.allocate(0);
-    /** Bytes that have arrived. */
+    /** The number of bytes that have arrived. */
     private long offset;
 
     private long furthest;
-    /** Chunks that were refused since the last one that got further. */
+    /** The number of rejected chunks since the upload last made progress. */
     private int refusals;
 
     private final UploadRetries troubles = new UploadRetries();
 
-    /** @param chunkSize bytes, 1 or more: so much is in memory, and sent anew after a cut, at most */
+    /** @param chunkSize in bytes, at least 1; limits both the memory used and the data resent after an interruption */
     BlobUpload(
             RegistryRequests endpoint,
             String repository,
@@ -100,7 +100,7 @@ final class BlobUpload {
         });
     }
 
-    /** The registry has this much of it. */
+    /** Records the number of bytes that the registry has received. */
     private void moved(long arrived) {
         if (arrived != offset) {
             listener.arrived(arrived - offset);
@@ -171,9 +171,9 @@ final class BlobUpload {
     }
 
     /**
-     * Whether it is chunks that a registry does not take: GitHub's takes none of more than 4 MiB, Google's none at all,
-     * and Amazon's loses count of them. The first chunk cannot be at the wrong place; of others, one refusal may mean
-     * that the registry is elsewhere in the upload, and it is asked where.
+     * Whether the failure means that the registry does not support chunks. GitHub's registry accepts none larger than 4
+     * MiB, Google's accepts none at all, and Amazon's loses track of the offset. The first chunk cannot have a wrong
+     * offset. For a later chunk, a single rejection may only mean an offset mismatch, so the offset is queried first.
      */
     private boolean refusesChunks(HttpFailure failure) {
         boolean refused = failure.reason() == Reason.INVALID && failure.status() != TOO_LARGE
@@ -200,7 +200,7 @@ final class BlobUpload {
         });
     }
 
-    /** Asks how much has arrived. */
+    /** Queries how many bytes have arrived. */
     private void look() {
         send(HttpRequest.newBuilder(session).GET(), 204, "ask for the upload of", (reply, failure) -> {
             if (failure == null) {
@@ -246,7 +246,7 @@ final class BlobUpload {
                 .header("Content-Type", "application/octet-stream");
     }
 
-    /** The request that was answered with a failure may have been carried out. */
+    /** Checks whether the blob exists, because a request that failed may still have been executed. */
     private void lookWhetherThere() {
         HttpRequest.Builder request = HttpRequest.newBuilder(endpoint.uri(repository + "/blobs/" + blob.digest()))
                 .method("HEAD", BodyPublishers.noBody());
@@ -266,7 +266,7 @@ final class BlobUpload {
         });
     }
 
-    /** Goes on elsewhere after a pause, unless that is hopeless. */
+    /** Continues with {@code next} after a delay if the failure is recoverable; otherwise fails the upload. */
     private void trouble(HttpFailure failure, Runnable next) {
         boolean sessionLost = session != null && (failure.reason() == Reason.NOT_FOUND || failure.status() == 416);
         if (failure.passing() || sessionLost) {
@@ -291,7 +291,10 @@ final class BlobUpload {
         over();
     }
 
-    /** Whether somebody ended it, or it failed: then the registry need not keep what it has of it. */
+    /**
+     * Whether the upload was cancelled or has failed. If so, deletes the session, so that the registry can discard the
+     * partial data.
+     */
     private boolean over() {
         if (!result.isDone()) {
             return false;
@@ -300,7 +303,7 @@ final class BlobUpload {
             HttpRequest.Builder request = HttpRequest.newBuilder(session).DELETE();
             session = null;
             String doing = "give up an upload to " + repository;
-            // a registry that keeps it all the same deletes it by itself after some days
+            // Ignore the result, because registries delete abandoned uploads after some days.
             endpoint.sendOnce(TokenScope.push(repository), doing, request, status -> true);
         }
         return true;
@@ -338,7 +341,7 @@ final class BlobUpload {
         try {
             if (!location.isEmpty()) {
                 URI next = reply.uri().resolve(location);
-                // fails where no request can go
+                // Throws if the URL is not valid for a request.
                 HttpRequest.newBuilder(next);
                 return next;
             }

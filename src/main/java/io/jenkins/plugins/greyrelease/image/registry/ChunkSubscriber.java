@@ -11,11 +11,11 @@ import java.util.concurrent.Flow.Subscriber;
 import java.util.concurrent.Flow.Subscription;
 
 /**
- * Turns the body of an answer, which arrives in pieces of the transport's choice, into chunks of a wanted size. Asks
- * for more as long as it holds less than one chunk beyond the one that is waited for, so that the next one arrives
- * while the last one is sent on.
+ * Regroups a response body, which arrives in buffers of arbitrary size, into chunks of the requested size. It reads
+ * ahead by one chunk, so that the next chunk arrives while the previous one is being uploaded.
  *
- * <p>Threads: pieces arrive on the transport's, chunks are handed on by the executor. One {@link #next} at a time.
+ * <p>Threads: buffers arrive on the transport's threads, and chunks are delivered on the executor. One {@link #next}
+ * call at a time.
  */
 final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
     private final Executor executor;
@@ -32,8 +32,8 @@ final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
     private CompletableFuture<ByteBuffer> waiting;
 
     /**
-     * @param ahead bytes to hold beyond what is waited for, about
-     * @param skip bytes to leave out at the beginning
+     * @param ahead the approximate number of bytes to read ahead
+     * @param skip the number of bytes to skip at the start
      */
     ChunkSubscriber(Executor executor, int ahead, long skip) {
         this.executor = executor;
@@ -42,8 +42,8 @@ final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
     }
 
     /**
-     * The next bytes: as many as wanted, fewer at the end or where the transport failed, see {@link #failure}; fails
-     * itself where it failed before that.
+     * Returns the requested number of bytes, or fewer at the end of the body or before a transport failure, see
+     * {@link #failure}. Fails if the transport has failed and no bytes are left.
      */
     CompletableFuture<ByteBuffer> next(int most) {
         CompletableFuture<ByteBuffer> chunk = new CompletableFuture<>();
@@ -58,7 +58,7 @@ final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
         return chunk;
     }
 
-    /** Ends the answer; what is waited for fails with this. */
+    /** Cancels the response, and fails a pending read with this exception. */
     void abort(Throwable why) {
         Subscription open;
         synchronized (this) {
@@ -74,7 +74,7 @@ final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
         settle();
     }
 
-    /** What the transport failed with; empty as long as it has not. */
+    /** The transport's failure; empty if it has not failed. */
     synchronized Optional<Throwable> failure() {
         return Optional.ofNullable(failure);
     }
@@ -106,7 +106,7 @@ final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
         settle();
     }
 
-    /** Bytes that have come so far, whether anybody took them or not. */
+    /** The number of bytes received so far, whether or not they were consumed. */
     synchronized long received() {
         return received;
     }
@@ -137,7 +137,7 @@ final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
         settle();
     }
 
-    /** Hands on a chunk if there is one, and asks for more if there is room. */
+    /** Delivers a chunk if one is ready, and requests more data if the buffer has room. */
     private void settle() {
         CompletableFuture<ByteBuffer> done = null;
         ByteBuffer chunk = null;
@@ -147,7 +147,7 @@ final class ChunkSubscriber implements Subscriber<List<ByteBuffer>> {
             if (waiting != null && (bytes >= wanted || ended)) {
                 done = waiting;
                 waiting = null;
-                // what arrived before the cut is good; the failure comes with the next call
+                // Bytes that arrived before the interruption are valid, so the next call reports the failure.
                 failed = bytes == 0 ? failure : null;
                 chunk = failed == null ? take() : null;
             }

@@ -32,17 +32,23 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
- * A registry over the OCI distribution protocol, version 1.1, and the Docker one it grew from: Harbor, CNCF
- * Distribution and whatever else speaks it.
+ * A client for the OCI distribution protocol 1.1 and its Docker predecessor, as implemented by Harbor, CNCF
+ * Distribution and other registries.
  *
  * <p>Thread-safe. Futures are completed on the threads of the client's scheduler.
  */
 public final class DistributionRegistry implements Registry {
-    /** Bytes of a chunk: what is sent anew after a cut at most, and held in memory twice for each upload. */
+    /**
+     * The default chunk size in bytes. At most one chunk is resent after an interruption, and each upload holds two in
+     * memory.
+     */
     public static final int USUAL_CHUNK = 8 << 20;
 
     private static final IntPredicate OK_OR_NOT_FOUND = status -> status == 200 || status == 404;
-    /** What a registry answers to a mount that it does not do; whether more is wrong, the upload will show. */
+    /**
+     * The failures with which a registry declines a mount. If there is a real problem, the upload that follows reports
+     * it.
+     */
     private static final Set<Reason> REFUSALS =
             EnumSet.of(Reason.UNAUTHORIZED, Reason.FORBIDDEN, Reason.NOT_FOUND, Reason.INVALID);
 
@@ -58,16 +64,15 @@ public final class DistributionRegistry implements Registry {
     private final Limiter uploads;
 
     /**
-     * @param name it is configured by
-     * @param url its address, such as {@code https://harbor.example}
-     * @param login who to be there, asked for whenever it is needed; does not block for long
-     * @param client sends
+     * @param name the configured name
+     * @param url the registry's URL, such as {@code https://harbor.example}
+     * @param login supplies the credentials for each use; must not block for long
      */
     public DistributionRegistry(String name, URI url, Supplier<ServiceLogin> login, RetryingClient client) {
         this(name, url, login, client, USUAL_CHUNK);
     }
 
-    /** As above, with chunks of another size in bytes, 1 or more. */
+    /** Creates a client with a custom chunk size in bytes, at least 1. */
     public DistributionRegistry(
             String name, URI url, Supplier<ServiceLogin> login, RetryingClient client, int chunkSize) {
         this(
@@ -77,7 +82,7 @@ public final class DistributionRegistry implements Registry {
                 new Limiter(Integer.MAX_VALUE));
     }
 
-    /** @param uploads lets only so many blobs be sent at once; registries may share it */
+    /** @param uploads limits the number of concurrent blob uploads; may be shared between registries */
     DistributionRegistry(String name, RegistryRequests endpoint, int chunkSize, Limiter uploads) {
         this(name, endpoint, chunkSize, uploads, new BlobLocations());
     }
@@ -134,7 +139,7 @@ public final class DistributionRegistry implements Registry {
                 .thenCompose(reply -> reply.status() == OK
                         ? described(repository, reference, reply)
                         : CompletableFuture.completedFuture(Optional.empty()))
-                // the answer to HEAD does not say why; that to GET does
+                // A HEAD response has no body, so repeat the request as GET to learn the reason.
                 .exceptionallyCompose(failure -> isBarred(failure)
                         ? manifest(repository, reference).thenApply(read -> Optional.of(read.descriptor()))
                         : CompletableFuture.failedFuture(failure));
@@ -157,7 +162,7 @@ public final class DistributionRegistry implements Registry {
         return HttpFailure.in(failure).filter(HttpFailure::barred).isPresent();
     }
 
-    /** Not every registry says the digest in answer to HEAD; then the manifest is read. */
+    /** Reads the whole manifest if the HEAD response lacks the digest, as it does with some registries. */
     private CompletableFuture<Optional<Descriptor>> described(String repository, String reference, HttpAnswer reply) {
         String digest = reply.header("Docker-Content-Digest").orElse("");
         String type = ImageManifests.type(reply);
@@ -189,7 +194,7 @@ public final class DistributionRegistry implements Registry {
                             && !digest.equals(manifest.digest().toString())) {
                         throw reply.unexpected("it was written as " + digest + " instead of " + manifest.digest());
                     }
-                    // a registry that keeps lists of what refers to a manifest says so
+                    // A registry that maintains referrers itself returns the OCI-Subject header.
                     return manifest.subject().isEmpty()
                                     || reply.header("OCI-Subject").isPresent()
                             ? CompletableFuture.completedFuture(null)
@@ -205,7 +210,7 @@ public final class DistributionRegistry implements Registry {
                         TokenScope.pull(repository),
                         "look for blob " + blob + " of " + repository,
                         request,
-                        // a registry that sends us elsewhere for its bytes has them
+                        // A redirect means that the registry has the blob.
                         status -> OK_OR_NOT_FOUND.test(status) || status / 100 == 3)
                 .thenApply(reply -> reply.status() != 404);
     }
@@ -236,7 +241,7 @@ public final class DistributionRegistry implements Registry {
                 });
     }
 
-    /** A refused mount opens an upload; nobody will use it. That it is not closed does no harm. */
+    /** Deletes the upload session that a declined mount opens. A failure to delete it is harmless. */
     private CompletableFuture<Void> forget(String repository, HttpAnswer refused) {
         Optional<String> location = refused.header("Location");
         if (location.isEmpty()) {
@@ -247,7 +252,7 @@ public final class DistributionRegistry implements Registry {
             request = HttpRequest.newBuilder(refused.uri().resolve(location.get()))
                     .DELETE();
         } catch (IllegalArgumentException e) {
-            // an address that is none: there is nothing to give up
+            // The location is not a valid URL, so there is no session to delete.
             return CompletableFuture.completedFuture(null);
         }
         return endpoint.send(TokenScope.push(repository), "give up an upload to " + repository, request, status -> true)

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a Harbor has, by its own API. Its projects can bar images that are not scanned or signed yet; then nobody can
- * pull them, not even who has just pushed them, and this is the only way to know that they are there.
+ * Looks artifacts up through Harbor's own API. A project can block images that are not yet scanned or signed. Then not
+ * even the client that pushed an image can pull it, and this API is the only way to confirm that it exists.
  */
 public final class HarborArtifacts {
     private final RegistryRequests endpoint;
@@ -17,14 +17,17 @@ public final class HarborArtifacts {
         this.endpoint = endpoint;
     }
 
-    /** Where an artifact is below {@code /api/v2.0/}. Harbor wants the slashes of a repository encoded twice. */
+    /**
+     * The path of an artifact, relative to {@code /api/v2.0/}. Harbor requires the slashes in a repository name to be
+     * encoded twice.
+     */
     public static String path(String repository, String reference) {
         int slash = repository.indexOf('/');
         return "projects/" + repository.substring(0, Math.max(0, slash)) + "/repositories/"
                 + repository.substring(slash + 1).replace("/", "%252F") + "/artifacts/" + reference;
     }
 
-    /** What a tag or digest stands for; empty: nothing. */
+    /** Resolves a tag or digest; empty if the artifact does not exist. */
     CompletableFuture<Optional<Digest>> digest(String repository, String reference) {
         HttpRequest.Builder request = HttpRequest.newBuilder(endpoint.root("api/v2.0/" + path(repository, reference)));
         return endpoint.sendAsAccount(

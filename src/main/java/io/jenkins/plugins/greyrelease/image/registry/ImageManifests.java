@@ -12,19 +12,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads manifests from answers of registries. */
+/** Parses manifests from registry responses. */
 final class ImageManifests {
 
     private ImageManifests() {}
 
-    /** The media type of an answer, without parameters. */
+    /** The media type of a response, without parameters. */
     static String type(HttpAnswer reply) {
         String header = reply.header("Content-Type").orElse("");
         int end = header.indexOf(';');
         return (end < 0 ? header : header.substring(0, end)).strip();
     }
 
-    /** The manifest of an answer, its bytes checked against the reference where that is a digest. */
+    /** Parses the manifest in a response. If the reference is a digest, the bytes are verified against it. */
     static Manifest read(HttpAnswer reply, String reference) {
         String type = type(reply);
         if (Digest.is(reference)) {
@@ -46,7 +46,7 @@ final class ImageManifests {
         }
     }
 
-    /** What an index of referrers lists. */
+    /** Parses the entries of a referrers index. */
     static List<Referrer> referrers(HttpAnswer reply) {
         List<Referrer> found = new ArrayList<>();
         try {

@@ -10,7 +10,7 @@ import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A list of a repository that comes in pages, as the registry links them. */
+/** Reads a paginated list of a repository by following the {@code Link} headers. */
 final class LinkedPages {
     private static final Pattern NEXT = Pattern.compile("<([^>]*)>\\s*;[^,]*\\brel=\"?next\"?");
     private static final int MOST_PAGES = 1000;
@@ -23,9 +23,9 @@ final class LinkedPages {
     private final List<HttpAnswer> pages = new ArrayList<>();
 
     /**
-     * @param doing for messages
-     * @param accept the kind of answer to ask for
-     * @param fine statuses of answers that are no failures
+     * @param doing the action, for error messages
+     * @param accept the value of the Accept header
+     * @param fine the expected statuses
      */
     LinkedPages(RegistryRequests endpoint, String repository, String doing, String accept, IntPredicate fine) {
         this.endpoint = endpoint;
@@ -35,7 +35,7 @@ final class LinkedPages {
         this.fine = fine;
     }
 
-    /** All pages, one or more. Call it once. */
+    /** Reads all pages; there is at least one. Must be called only once. */
     CompletableFuture<List<HttpAnswer>> from(URI uri) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(uri).header("Accept", accept).GET();

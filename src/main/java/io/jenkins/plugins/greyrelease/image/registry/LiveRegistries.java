@@ -21,13 +21,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Real registries, which may be configured anew at any time. One whose entry has not changed stays the same one, so
- * that its tokens and connections are shared. Nothing is asked of a registry before it is used.
+ * Clients for real registries, whose configuration may change at any time. The client of an unchanged entry is reused,
+ * so that its tokens and connections are shared. No request is sent before a registry is used.
  *
  * <p>Thread-safe.
  */
 public final class LiveRegistries {
-    /** Blobs that are sent at once, whoever sends them: twice what one {@code harborSync} does, 300 MiB in memory. */
+    /**
+     * The limit of concurrent blob uploads across all runs: twice that of one {@code harborSync}, or 300 MiB of memory.
+     */
     static final int UPLOADS = 24;
 
     private final TrustingClients clients;
@@ -38,9 +40,9 @@ public final class LiveRegistries {
     private final FileTrees trees = new FileTrees();
 
     /**
-     * @param builders of clients, each with the proxy to use
-     * @param logins who to be at a registry; asked whenever that is needed. It may fail with an {@link
-     *     IllegalStateException} in words for people. A registry that is not configured has its host for a name, and no
+     * @param builders supplies client builders that have the proxy configured
+     * @param logins returns the credentials for a registry on each use. It may throw an {@link IllegalStateException}
+     *     with a human-readable message. A registry that is not configured is named after its host and has no
      *     credentials
      */
     public LiveRegistries(
@@ -53,9 +55,9 @@ public final class LiveRegistries {
     }
 
     /**
-     * The registries as they are configured now.
+     * The clients for the current configuration.
      *
-     * @param byWay whatever else decides how they are reached, such as a proxy: another one, and all are opened anew
+     * @param byWay other connection settings, such as a proxy; if they change, all clients are recreated
      */
     public synchronized Registries of(List<RegistrySpec> specs, Object byWay) {
         if (clients.forgotten(byWay)) {

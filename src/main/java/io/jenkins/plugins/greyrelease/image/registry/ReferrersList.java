@@ -17,17 +17,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * What refers to the manifests of a registry: by its referrers API or, where it has none, by the lists that clients
- * keep under tags (OCI distribution specification 1.1, "Listing Referrers" and "Unavailable Referrers API").
+ * Finds the referrers of manifests through the registry's referrers API or, if there is none, through the indexes that
+ * clients keep under tags (OCI distribution specification 1.1, "Listing Referrers" and "Unavailable Referrers API").
  */
 record ReferrersList(RegistryRequests endpoint, Registry registry) {
-    /** What registries answer that do not know the address: the specification names 404, some say the others. */
+    /**
+     * The statuses of a registry without the referrers API. The specification requires 404, but some registries return
+     * the others.
+     */
     private static final Set<Integer> NO_API = Set.of(400, 404, 405, 406);
 
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
 
-    /** Everything that refers to a manifest, cosign's signature by its tag too. */
+    /** All referrers of a manifest, including a cosign signature that is found by its tag. */
     CompletableFuture<List<Referrer>> of(String repository, Digest subject) {
         String doing = "look for what refers to " + repository + "@" + subject;
         LinkedPages pages = new LinkedPages(
@@ -64,11 +67,7 @@ record ReferrersList(RegistryRequests endpoint, Registry registry) {
         return registry.resolve(repository, tag).thenApply(found -> found.map(each -> Referrer.cosign(each, tag)));
     }
 
-    /**
-     * Adds a manifest that was written to the list under the tag of what it refers to.
-     *
-     * @param subject what it refers to
-     */
+    /** Adds a newly written manifest to the referrers index under its subject's fallback tag. */
     CompletableFuture<Void> add(String repository, Digest subject, Manifest manifest) {
         return tagged(repository, subject).thenCompose(before -> {
             if (before.filter(list -> !isList(list)).isPresent()) {

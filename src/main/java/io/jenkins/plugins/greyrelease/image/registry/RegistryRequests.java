@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Requests to one registry, with what it takes to be let in. Thread-safe. */
+/** Sends authenticated requests to one registry. Thread-safe. */
 final class RegistryRequests {
     private static final int UNAUTHORIZED = 401;
     private static final int HOPS = 5;
@@ -36,8 +36,8 @@ final class RegistryRequests {
     private final AtomicBoolean chunksRefused;
 
     /**
-     * @param base the registry's address, with or without a path
-     * @param login asked for each token
+     * @param base the registry's URL, with or without a path
+     * @param login called for each token
      */
     RegistryRequests(URI base, HttpCaller caller, Supplier<ServiceLogin> login) {
         String text = base.toString();
@@ -58,12 +58,12 @@ final class RegistryRequests {
         this.chunksRefused = same.chunksRefused;
     }
 
-    /** The same registry, with the same tokens, for somebody who wants to know why calls take so long. */
+    /** Returns a copy that shares the tokens and reports retries to a listener. */
     RegistryRequests telling(Consumer<String> other) {
         return new RegistryRequests(this, other);
     }
 
-    /** Says why something is done again that the client itself does not repeat. */
+    /** Reports a retry that the caller makes itself, rather than the HTTP client. */
     void tell(HttpFailure why) {
         listener.accept((why.status() == 0 ? "" : why.status() + " ") + why.answer());
     }
@@ -76,51 +76,51 @@ final class RegistryRequests {
         return caller.client().scheduler();
     }
 
-    /** The address of something under {@code /v2/}. */
+    /** The URL of a path under {@code /v2/}. */
     URI uri(String path) {
         return base.resolve("v2/" + path);
     }
 
-    /** The address of something else that the same server speaks. */
+    /** The URL of a path in another API of the same server. */
     URI root(String path) {
         return base.resolve("/" + path);
     }
 
-    /** Sends a request to that, with the account itself instead of a token of the registry. */
+    /** Sends a request to another API of the server, with the account's credentials instead of a registry token. */
     CompletableFuture<HttpAnswer> sendAsAccount(String doing, HttpRequest.Builder request, IntPredicate fine) {
         return caller.send(doing, with(request, authorizer.account()), fine);
     }
 
-    /** Whether an address is the registry itself, so that it may see who we are. */
+    /** Whether a URL belongs to the registry itself, so that credentials may be sent to it. */
     boolean own(URI uri) {
         return base.getScheme().equals(uri.getScheme())
                 && base.getHost().equalsIgnoreCase(uri.getHost())
                 && port(base) == port(uri);
     }
 
-    /** Registries leave out the usual one in the addresses that they give us. */
+    /** Registries omit the default port in the URLs that they return. */
     private static int port(URI uri) {
         return uri.getPort() >= 0 ? uri.getPort() : "https".equals(uri.getScheme()) ? 443 : 80;
     }
 
-    /** Whether blobs can be sent in chunks, as far as we know. */
+    /** Whether the registry supports chunked uploads. True until it has rejected a chunk. */
     boolean takesChunks() {
         return !chunksRefused.get();
     }
 
-    /** From now on blobs are sent whole. */
+    /** Disables chunked uploads. */
     void takesNoChunks() {
         chunksRefused.set(true);
     }
 
-    /** After a request, which shows how one signs in there; as {@link Registry#pass}. */
+    /** See {@link Registry#pass}. An earlier request must have discovered the registry's authentication scheme. */
     CompletableFuture<Optional<Registry.Pass>> pass(TokenScope scope) {
         return authorizer.pass(scope);
     }
 
     /**
-     * Sends a request. Where the registry has what is read under another of its own paths, it is read there: Harbor's
-     * caches of Docker Hub have {@code hub/nginx} at {@code hub/library/nginx}.
+     * Sends a request. A read follows redirects within the registry: for example, Harbor's proxy caches of Docker Hub
+     * redirect {@code hub/nginx} to {@code hub/library/nginx}.
      */
     CompletableFuture<HttpAnswer> send(TokenScope scope, String doing, HttpRequest.Builder request, IntPredicate fine) {
         return send(scope, doing, request, fine, HOPS);
@@ -148,7 +148,7 @@ final class RegistryRequests {
                 });
     }
 
-    /** Where else in this registry it is. */
+    /** The target of a redirect, if it is within this registry. */
     private Optional<URI> moved(HttpAnswer answer) {
         try {
             return answer.header("Location").map(answer.uri()::resolve).filter(this::own);
@@ -157,21 +157,23 @@ final class RegistryRequests {
         }
     }
 
-    /** The right that reading at this address of the registry needs. */
+    /** The token scope that is needed to read this URL of the registry. */
     TokenScope reading(URI uri, TokenScope otherwise) {
         Matcher repository = IN_REPOSITORY.matcher(uri.getPath());
         return repository.matches() ? TokenScope.pull(repository.group(1)) : otherwise;
     }
 
-    /** As above, for a request that adds to what was sent before: where it breaks off, it must not be sent again. */
+    /**
+     * Sends a request without retries, for requests that append data and must not be repeated after an interruption.
+     */
     CompletableFuture<HttpAnswer> sendOnce(
             TokenScope scope, String doing, HttpRequest.Builder request, IntPredicate fine) {
         return authorized(scope, doing, request, ready -> once.send(doing, ready, fine));
     }
 
     /**
-     * Sends a request as somebody: with a header when the registry wants one, once more with a new one when it is
-     * refused. Other hosts never see the header.
+     * Sends a request with an Authorization header if the registry requires one, and retries once with a new header
+     * after a 401. The header is never sent to other hosts.
      */
     <R> CompletableFuture<R> authorized(
             TokenScope scope,
@@ -214,7 +216,10 @@ final class RegistryRequests {
                         }));
     }
 
-    /** Registries say 401, not 403, to a token that they gave just now where the account has no right. */
+    /**
+     * Converts a 401 for a freshly issued token to a permission error. Registries return 401, not 403, if the account
+     * lacks a permission.
+     */
     private Throwable afterToken(HttpFailure refusal, String header) {
         return refusal.reason() == Reason.UNAUTHORIZED && header.startsWith("Bearer ")
                 ? new HttpFailure(caller.system(), "", Reason.FORBIDDEN, refusal.status(), refusal.answer(), "")

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow.Publisher;
 
-/** A blob of a registry, which may send us elsewhere for its bytes. */
+/** A blob in a registry. The registry may redirect the download to another host. */
 record RemoteBlob(RegistryRequests endpoint, String repository, Digest blob) implements BlobSource {
     private static final int OK = 200;
     private static final int PARTIAL = 206;
@@ -31,12 +31,12 @@ record RemoteBlob(RegistryRequests endpoint, String repository, Digest blob) imp
         return connect(from).thenApply(body -> new RemoteReader(this, from, body));
     }
 
-    /** Asks for the bytes from here on. */
+    /** Requests the bytes from this offset to the end. */
     CompletableFuture<ChunkSubscriber> connect(long from) {
         return get(endpoint.uri(repository + "/blobs/" + blob), from, HOPS);
     }
 
-    /** The failure of an answer that broke off. */
+    /** Converts the exception of an interrupted response. */
     HttpFailure broken(Throwable failure) {
         return endpoint.caller().broken(doing(), endpoint.uri(repository), failure);
     }
@@ -94,7 +94,7 @@ record RemoteBlob(RegistryRequests endpoint, String repository, Digest blob) imp
         boolean partial = response.statusCode() == PARTIAL;
         String range = response.headers().firstValue("Content-Range").orElse("");
         if (partial && !range.startsWith("bytes " + from + "-")) {
-            // nobody reads it, so its connection has to be let go
+            // Cancel the unused body to release its connection.
             ChunkSubscriber nobody = new ChunkSubscriber(endpoint.scheduler(), 0, 0);
             nobody.abort(new IOException("not what was asked for"));
             response.body().subscribe(nobody);

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads a blob of a registry; where the answer breaks off or stalls, it asks for the rest. */
+/** Reads a blob from a registry. If the response is interrupted or stalls, it requests the remaining bytes. */
 final class RemoteReader implements BlobReader {
     private static final Duration STALLED = Duration.ofMinutes(1);
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -43,7 +43,7 @@ final class RemoteReader implements BlobReader {
         body.abort(new IOException("nobody reads on"));
     }
 
-    /** Reads until there are as many bytes as wanted, or the blob is at its end. */
+    /** Reads until it has the requested number of bytes, or reaches the end of the blob. */
     private void read(ByteBuffer before, int most, CompletableFuture<ByteBuffer> chunk) {
         ChunkSubscriber current = body;
         CompletableFuture<ByteBuffer> next = current.next(most - before.remaining());
@@ -63,7 +63,7 @@ final class RemoteReader implements BlobReader {
         });
     }
 
-    /** Gives an answer up of which nothing has come for a while; one that is slow is waited for. */
+    /** Aborts a response that has delivered no bytes for a while. A slow response is not aborted. */
     private void watch(ChunkSubscriber current, CompletableFuture<ByteBuffer> next, long before) {
         Scheduler.Timer timer = scheduler.after(STALLED, () -> {
             long now = current.received();

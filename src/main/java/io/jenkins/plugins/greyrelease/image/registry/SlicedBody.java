@@ -9,23 +9,26 @@ import java.util.concurrent.Flow.Subscriber;
 import java.util.concurrent.Flow.Subscription;
 
 /**
- * The body of a request from bytes in memory, handed to the transport as they are, slice by slice. The JDK's own
- * publisher of an array copies all of it, in slices of 16 KiB.
+ * A request body that passes slices of an in-memory buffer to the transport without copying. The JDK's array publisher
+ * copies all bytes, in slices of 16 KiB.
  *
- * <p>Threads: as the transport calls it; each subscriber gets all bytes from the beginning.
+ * <p>Threads: runs on the transport's threads. Each subscriber gets all bytes from the start.
  */
 final class SlicedBody implements Publisher<ByteBuffer> {
-    /** Larger ones save less than what a socket does not take at once, and is copied again for, costs. */
+    /**
+     * The slice size. Larger slices are slower, because the bytes that a socket does not accept at once are copied
+     * again.
+     */
     private static final int SIZE = 1 << 18;
 
     private final ByteBuffer bytes;
 
-    /** @param bytes what remains of them, which nobody changes until the request has ended */
+    /** @param bytes the remaining bytes are sent; they must not change until the request has ended */
     SlicedBody(ByteBuffer bytes) {
         this.bytes = bytes.asReadOnlyBuffer();
     }
 
-    /** The body that has what remains of some bytes. */
+    /** A body with the remaining bytes of the buffer. */
     static BodyPublisher body(ByteBuffer bytes) {
         return bytes.hasRemaining()
                 ? BodyPublishers.fromPublisher(new SlicedBody(bytes), bytes.remaining())
@@ -37,7 +40,7 @@ final class SlicedBody implements Publisher<ByteBuffer> {
         subscriber.onSubscribe(new Sending(bytes.duplicate(), subscriber));
     }
 
-    /** One subscriber's way through the bytes. */
+    /** The subscription of one subscriber. */
     private static final class Sending implements Subscription {
         private final ByteBuffer left;
         private final Subscriber<? super ByteBuffer> subscriber;
@@ -60,7 +63,7 @@ final class SlicedBody implements Publisher<ByteBuffer> {
                 }
                 wanted = Math.max(wanted, wanted + more);
                 if (sending || ended) {
-                    // asked for from within onNext, or meanwhile: who sends goes on
+                    // A reentrant or concurrent call: the loop that is already sending handles the new demand.
                     return;
                 }
                 sending = true;
@@ -74,7 +77,7 @@ final class SlicedBody implements Publisher<ByteBuffer> {
             }
         }
 
-        /** Null where there is nothing to be sent now; the end is told once. */
+        /** Returns null if there is nothing to send now. Signals completion once. */
         private synchronized @CheckForNull ByteBuffer next() {
             if (!ended && !left.hasRemaining()) {
                 ended = true;

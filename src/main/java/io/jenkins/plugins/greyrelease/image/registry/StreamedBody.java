@@ -14,9 +14,9 @@ import java.util.concurrent.Flow.Subscriber;
 import java.util.concurrent.Flow.Subscription;
 
 /**
- * A whole blob as the body of one request, read as fast as it is sent.
+ * Streams a whole blob as the body of one request, reading only as fast as it is sent.
  *
- * <p>Threads: pieces are asked for on the transport's, and come on those of the source or of the executor.
+ * <p>Threads: chunks are requested on the transport's threads, and delivered on those of the source or the executor.
  */
 final class StreamedBody implements Publisher<ByteBuffer> {
     private static final int PIECE = 1 << 18;
@@ -29,10 +29,10 @@ final class StreamedBody implements Publisher<ByteBuffer> {
     private boolean ended;
     private Throwable failure;
     private Sending current;
-    /** The last thing that was asked of the source, which bears one call at a time. */
+    /** The latest call to the source, which allows only one call at a time. */
     private CompletableFuture<?> latest = CompletableFuture.completedFuture(null);
 
-    /** @param listener told of bytes as they are handed to the transport */
+    /** @param listener receives the byte counts as they are passed to the transport */
     StreamedBody(VerifiedBody reading, long size, Executor executor, UploadListener listener) {
         this.reading = reading;
         this.size = size;
@@ -40,23 +40,26 @@ final class StreamedBody implements Publisher<ByteBuffer> {
         this.listener = listener;
     }
 
-    /** For the request. */
     BodyPublisher publisher() {
         return BodyPublishers.fromPublisher(this, size);
     }
 
-    /** Reads no more, and tells of no more bytes. @return how many were told of */
+    /**
+     * Stops reading and reporting progress.
+     *
+     * @return the number of bytes that were reported
+     */
     synchronized long end() {
         ended = true;
         return told;
     }
 
-    /** Ends when nothing is being read; never fails. */
+    /** Completes when no read is in progress; never fails. */
     synchronized CompletableFuture<Void> idle() {
         return latest.handle((read, why) -> null);
     }
 
-    /** Why the blob could not be read; empty: it was not the source that failed. */
+    /** The failure of the source; empty if the source has not failed. */
     synchronized Optional<Throwable> failure() {
         return Optional.ofNullable(failure);
     }
@@ -72,7 +75,7 @@ final class StreamedBody implements Publisher<ByteBuffer> {
         failure = Causes.of(why);
     }
 
-    /** From the beginning: a request that was refused because of its login is sent once more. */
+    /** Each subscriber starts at the first byte, because a request that fails authentication is sent again. */
     @Override
     public void subscribe(Subscriber<? super ByteBuffer> subscriber) {
         Sending sending = new Sending(subscriber);
@@ -82,7 +85,7 @@ final class StreamedBody implements Publisher<ByteBuffer> {
         subscriber.onSubscribe(sending);
     }
 
-    /** Asks the source for more; empty: somebody else reads by now, or nobody. */
+    /** Reads the next chunk; empty if the body has ended or a newer subscriber has taken over. */
     private synchronized Optional<CompletableFuture<ByteBuffer>> read(Sending by) {
         if (ended || current != by) {
             return Optional.empty();
@@ -98,7 +101,7 @@ final class StreamedBody implements Publisher<ByteBuffer> {
         return idle().thenCompose(done -> reading.openAt(0));
     }
 
-    /** One subscriber's way through the blob; pieces follow each other. */
+    /** The subscription of one subscriber. Chunks are delivered sequentially. */
     private final class Sending implements Subscription {
         private final Subscriber<? super ByteBuffer> subscriber;
         private boolean opened;

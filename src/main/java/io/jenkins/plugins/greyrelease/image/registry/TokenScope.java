@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a token is to allow.
+ * The access that a token must grant.
  *
- * @param repository the one that is read or written; empty: none
- * @param push whether it is written
- * @param others that are read beside it
+ * @param repository the repository to read or write; empty for none
+ * @param push whether write access is needed
+ * @param others additional repositories to read
  */
 record TokenScope(String repository, boolean push, List<String> others) {
     TokenScope {
         others = List.copyOf(others);
     }
 
-    /** Nothing in particular: who we are is all that is asked. */
+    /** No access to a repository; used only to check the credentials. */
     static TokenScope none() {
         return new TokenScope("", false, List.of());
     }
@@ -32,7 +32,7 @@ record TokenScope(String repository, boolean push, List<String> others) {
         return new TokenScope(repository, push, List.of(other));
     }
 
-    /** In the words of token servers. */
+    /** The values of the token server's {@code scope} parameter. */
     List<String> words() {
         if (repository.isEmpty()) {
             return List.of();
@@ -43,7 +43,7 @@ record TokenScope(String repository, boolean push, List<String> others) {
                 .toList();
     }
 
-    /** The right that is needed, for people. */
+    /** A human-readable description of the permission. */
     String shown() {
         return repository.isEmpty() ? "sign in" : (push ? "push to " : "pull from ") + repository;
     }

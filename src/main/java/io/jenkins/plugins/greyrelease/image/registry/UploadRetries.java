@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** How long an upload waits before it goes on, and when it does not any more. */
+/** The backoff and retry limit of an upload. */
 final class UploadRetries {
-    /** So often in a row nothing may come of it before the upload is given up: some three minutes. */
+    /** The number of consecutive failures without progress that are retried: about three minutes in total. */
     private static final int MOST = 10;
 
     private static final Duration FIRST = Duration.ofSeconds(1);
@@ -19,12 +19,12 @@ final class UploadRetries {
 
     private int inARow;
 
-    /** It has come further than before. */
+    /** Resets the count after the upload has made progress. */
     void over() {
         inARow = 0;
     }
 
-    /** A registry that takes no images at all says so in a word, or refuses the method. */
+    /** Adds advice if the registry is read-only, which it reports in its message or with status 405. */
     static HttpFailure words(HttpFailure failure, String repository) {
         if (failure.status() != NOT_ALLOWED
                 && !READ_ONLY.matcher(failure.answer()).find()) {
@@ -36,7 +36,7 @@ final class UploadRetries {
                         + " push to another registry");
     }
 
-    /** How long to wait after a failure; empty: it is given up. */
+    /** The delay before the next attempt; empty if the upload must fail. */
     Optional<Duration> pause(HttpFailure why) {
         inARow++;
         Duration doubled = FIRST.multipliedBy(1L << (inARow - 1));

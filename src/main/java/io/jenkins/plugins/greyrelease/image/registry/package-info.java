@@ -1,2 +1,2 @@
-/** The OCI distribution protocol: a registry over HTTP. */
+/** An HTTP client for the OCI distribution protocol. */
 package io.jenkins.plugins.greyrelease.image.registry;

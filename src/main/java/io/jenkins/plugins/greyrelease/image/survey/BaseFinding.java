@@ -1,4 +1,4 @@
 package io.jenkins.plugins.greyrelease.image.survey;
 
-/** What was found of one container. */
+/** The base image status of one container. */
 public record BaseFinding(ContainerImage use, BaseStatus stand) {}

@@ -12,11 +12,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Which container stands on which base.
+ * The base image of each container in a fleet.
  *
- * @param findings all that run, in the order of clusters, namespaces and names
- * @param clusters why each cluster that was not read was not, by name
- * @param registries why each registry that did not answer did not, by name
+ * @param findings all containers, ordered by cluster, namespace and name
+ * @param clusters the error of each cluster that could not be read, by name
+ * @param registries the error of each unreachable registry, by name
  */
 public record BaseReport(List<BaseFinding> findings, Map<String, String> clusters, Map<String, String> registries) {
     public BaseReport {
@@ -26,10 +26,10 @@ public record BaseReport(List<BaseFinding> findings, Map<String, String> cluster
     }
 
     /**
-     * The same container of the same app that stands on the same, wherever it does.
+     * The findings for the same container of the same app with the same base, across clusters.
      *
-     * @param first the first of them
-     * @param clusters where, in order
+     * @param first the first of these findings
+     * @param clusters the clusters that have the container, in order
      */
     public record Line(BaseFinding first, List<String> clusters) {
         public Line {
@@ -37,24 +37,24 @@ public record BaseReport(List<BaseFinding> findings, Map<String, String> cluster
         }
     }
 
-    /** Only what is wanted. */
+    /** Keeps only the matching findings. */
     public BaseReport only(Predicate<BaseFinding> wanted) {
         return new BaseReport(findings.stream().filter(wanted).toList(), clusters, registries);
     }
 
-    /** How many containers there are of a state. */
+    /** The number of containers in a state. */
     public long count(State state) {
         return findings.stream().filter(each -> each.stand().state() == state).count();
     }
 
-    /** Whether some of it could not be asked. */
+    /** Whether a cluster or registry could not be queried. */
     public boolean partial() {
         return !clusters.isEmpty() || !registries.isEmpty();
     }
 
     /**
-     * One line for each app, by base and then the ones furthest behind first. Those of no configured registry have
-     * none.
+     * One line for each app, sorted by base and then with the most outdated first. Images from registries that are not
+     * configured are omitted.
      */
     public List<Line> lines() {
         Map<List<Object>, BaseFinding> firsts = new LinkedHashMap<>();
@@ -82,7 +82,7 @@ public record BaseReport(List<BaseFinding> findings, Map<String, String> cluster
         return lines;
     }
 
-    /** What is to be said of the whole, a sentence each. */
+    /** The summary of the report, as a list of sentences. */
     public List<String> summary() {
         List<String> all = new ArrayList<>();
         Map<String, List<BaseStatus>> bases = new TreeMap<>();

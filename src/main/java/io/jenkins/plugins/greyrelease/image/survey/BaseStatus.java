@@ -3,41 +3,43 @@ package io.jenkins.plugins.greyrelease.image.survey;
 import java.util.OptionalInt;
 
 /**
- * What an image stands on.
+ * The base of an image, and whether it is current.
  *
- * @param state how that is to be judged
- * @param base the application type of a base of ours, else the base as it was named; empty: not known
- * @param version that it stands on: a tag, or the beginning of a digest; empty: not known
- * @param newest what it could stand on; empty: not known
- * @param behind how many versions behind that one it is; negative: it is newer; empty: nobody can tell
- * @param remark why no more is known; empty: nothing is to be said
+ * @param base the application type if this plugin built the base, otherwise the base's reference; empty if unknown
+ * @param version the version that the image is built on: a tag, or the start of a digest; empty if unknown
+ * @param newest the currently released version; empty if unknown
+ * @param behind the number of versions behind the released one; negative if newer, empty if unknown
+ * @param remark why information is missing; may be empty
  */
 public record BaseStatus(State state, String base, String version, String newest, OptionalInt behind, String remark) {
 
-    /** How what an image stands on is to be judged. */
+    /** The classification of an image's base. */
     public enum State {
-        /** On the version of its base that is released now. */
+        /** Built on the currently released version of its base. */
         RELEASED,
-        /** On another one: an older one, one that was released once and is not now, or a tag's image of before. */
+        /**
+         * Built on another version: an older one, one that is no longer released, or an image that the tag pointed to
+         * earlier.
+         */
         NOT_RELEASED,
-        /** It has a base, and nothing says which version of that is the one to have. */
+        /** The image has a base, but the current version of that base is unknown. */
         OTHER_BASE,
-        /** The image says nothing of a base. */
+        /** The image does not declare a base. */
         UNKNOWN,
-        /** Its registry does not have it any more: no other node could start it. */
+        /** The image was deleted from its registry, so no other node could pull it. */
         GONE,
-        /** Its registry, or that of its base, did not answer. */
+        /** The registry of the image or of its base is unreachable. */
         UNANSWERED,
-        /** Its registry is not one of the fleet's. */
+        /** The image's registry is not configured in the fleet. */
         OUTSIDE
     }
 
-    /** Nothing is known of it. */
+    /** A status without information about the base. */
     static BaseStatus of(State state, String remark) {
         return new BaseStatus(state, "", "", "", OptionalInt.empty(), remark);
     }
 
-    /** The version, how far behind it is, and what else there is to say, such as {@code 10.1.2, 3 behind}. */
+    /** The version, its distance from the released version, and any remark, such as {@code 10.1.2, 3 behind}. */
     public String words() {
         int by = behind.orElse(0);
         String distance = by > 0 ? ", " + by + " behind" : by < 0 ? ", " + -by + " ahead" : "";

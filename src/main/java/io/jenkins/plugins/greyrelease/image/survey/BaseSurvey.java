@@ -27,13 +27,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
 /**
- * Finds out what the applications of a fleet stand on. Clusters tell what runs, registries what that was built on and
- * which versions of the base there are. Each image is asked about once in each registry, and each base once, however
- * many containers have it; eight questions are under way at a time, and four clusters. A cluster or registry that does
- * not answer is said, and the rest is found all the same: where another registry has the same digest, that one's word
- * counts.
+ * Determines the base images of a fleet's applications. It reads the deployed images from the clusters, and their bases
+ * and the versions of those bases from the registries. Each image is queried once in each registry, and each base once,
+ * however many containers use it. At most eight registry queries and four cluster reads run concurrently. An
+ * unreachable cluster or registry is reported, and the survey continues; if another registry has the same digest, its
+ * data is used.
  *
- * <p>Threads: nothing blocks; whoever answers goes on.
+ * <p>Threads: nothing blocks; work continues on the thread that completes a request.
  */
 public final class BaseSurvey {
     private static final int CLUSTERS = 4;
@@ -45,7 +45,7 @@ public final class BaseSurvey {
     private final Map<ImageRef, Answer<BaseVersions>> versions = new LinkedHashMap<>();
     private final Map<ImageRef, Answer<Optional<Descriptor>>> tags = new LinkedHashMap<>();
 
-    /** What came of a question: an answer, or a state and why. */
+    /** The result of a query: a value, or a state and a reason. */
     private record Answer<T>(T value, State state, String why) {}
 
     private BaseSurvey(Registries registries, Scheduler scheduler) {
@@ -53,7 +53,7 @@ public final class BaseSurvey {
         this.queries = new RegistryQueries(scheduler);
     }
 
-    /** Asks clusters and registries; never fails with what those answered. */
+    /** Queries the clusters and registries. Their errors are part of the report and never fail the future. */
     public static CompletableFuture<BaseReport> of(Fleet fleet, Registries registries, Scheduler scheduler) {
         return new Limiter(CLUSTERS)
                 .all(fleet.members(), DeployedImages::read)
@@ -86,7 +86,8 @@ public final class BaseSurvey {
     }
 
     /**
-     * Asks about the bases that the images name: about ours for their versions, about others for what the tag is now.
+     * Queries the bases that the images declare: the versions of bases built by this plugin, and the current digest of
+     * the tag for other bases.
      */
     private CompletableFuture<Void> bases() {
         images.values().stream()
@@ -221,7 +222,7 @@ public final class BaseSurvey {
         return registries.byHost(ref.registry());
     }
 
-    /** What exactly is asked for: beside a digest the tag is of no weight. */
+    /** Drops the tag of a reference that has a digest, because the tag is then ignored. */
     private static ImageRef exact(ImageRef ref) {
         return new ImageRef(
                 ref.registry(),
@@ -230,7 +231,7 @@ public final class BaseSurvey {
                 ref.digest());
     }
 
-    /** Where a base is asked about: one of ours as a repository, another one as a tag. */
+    /** The reference to query for a base: the repository if this plugin built the base, otherwise the tag. */
     private static ImageRef place(ImageRef base) {
         boolean ours = BaseImages.type(base.repository()).isPresent();
         return new ImageRef(

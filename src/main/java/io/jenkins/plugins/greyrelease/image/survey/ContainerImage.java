@@ -1,11 +1,11 @@
 package io.jenkins.plugins.greyrelease.image.survey;
 
 /**
- * A container of a Deployment, as its pods are to be now.
+ * A container in the current pod template of a Deployment.
  *
- * @param cluster name in the fleet
- * @param app name of the Deployment
- * @param container those that run before the others count, too
- * @param image as it is written there
+ * @param cluster the cluster's name in the fleet
+ * @param app the name of the Deployment
+ * @param container the name of a container or init container
+ * @param image as written in the template
  */
 public record ContainerImage(String cluster, String namespace, String app, String container, String image) {}

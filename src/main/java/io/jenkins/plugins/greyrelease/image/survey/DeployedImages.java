@@ -17,17 +17,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * The images that one cluster's Deployments name, in the namespaces that the fleet names for it, or everywhere. Of each
- * Deployment no more is kept than that.
+ * The images of one cluster's Deployments, in the namespaces that the fleet lists for the cluster, or else in all
+ * namespaces. The rest of each Deployment is discarded.
  *
- * @param problem why it could not be asked; empty: it could
+ * @param problem why the cluster could not be read; empty if it was read
  */
 record DeployedImages(String cluster, List<ContainerImage> uses, Optional<String> problem) {
     DeployedImages {
         uses = List.copyOf(uses);
     }
 
-    /** Asks a cluster, one namespace after the other; never fails. */
+    /** Reads a cluster, one namespace after the other; never fails. */
     static CompletableFuture<DeployedImages> read(FleetMember member) {
         List<String> namespaces = new ArrayList<>(member.spec().namespaces());
         if (namespaces.isEmpty()) {

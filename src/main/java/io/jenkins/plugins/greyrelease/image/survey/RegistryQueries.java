@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Asks registries, a few things at a time, each of them as long as it answers: once it does not, nothing more is asked
- * of it, since hundreds of images would each be waited for.
+ * Queries registries with limited concurrency. Once a registry is unreachable, it is not queried again, because each of
+ * hundreds of images would wait for the timeout.
  *
  * <p>Thread-safe.
  */
@@ -29,7 +29,7 @@ final class RegistryQueries {
         this.scheduler = scheduler;
     }
 
-    /** It did not answer, or not us. */
+    /** The registry is unreachable or has rejected the credentials. */
     static final class SilentException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -38,15 +38,16 @@ final class RegistryQueries {
         }
     }
 
-    /** Why each registry that does not answer does not, by name. */
+    /** The error of each unreachable registry, by name. */
     synchronized Map<String, String> silent() {
         return new TreeMap<>(silent);
     }
 
     /**
-     * Asks.
+     * Runs a query.
      *
-     * @return fails with a {@link SilentException}, or as the question did where only that could not be answered
+     * @return fails with a {@link SilentException} if the registry is unreachable, or with the query's own failure if
+     *     only this query failed
      */
     <T> CompletableFuture<T> ask(Registries.Member member, Supplier<CompletableFuture<T>> question) {
         return limiter.run(() -> {
@@ -79,7 +80,9 @@ final class RegistryQueries {
         silent.putIfAbsent(registry, why);
     }
 
-    /** Whoever does not believe us answers nothing else either; a right that is missing may be that of one project. */
+    /**
+     * Rejected credentials make all other queries fail too, whereas a missing permission may affect only one project.
+     */
     private static boolean isSilence(Throwable failure) {
         return HttpFailure.in(failure)
                 .filter(each -> each.passing() || each.reason() == Reason.UNAUTHORIZED)

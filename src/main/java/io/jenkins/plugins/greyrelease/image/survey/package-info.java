@@ -1,5 +1,5 @@
 /**
- * Which application stands on which base image: what runs in the clusters, what its images say they were built on, and
- * which versions of those bases there are. Only reads.
+ * Reports which application is built on which base image, from the images that run in the clusters, the bases that they
+ * declare, and the available versions of those bases. Read-only.
  */
 package io.jenkins.plugins.greyrelease.image.survey;

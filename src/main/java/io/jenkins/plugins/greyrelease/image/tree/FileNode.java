@@ -3,27 +3,27 @@ package io.jenkins.plugins.greyrelease.image.tree;
 import java.io.Serializable;
 
 /**
- * What is at a path of an image.
+ * An entry in an image's file tree.
  *
  * @param mode permission bits, such as 01777
- * @param content where a link leads; of a file only what {@link FileTree#TEXTS} wants of it; else empty
+ * @param content the target of a link, or the text of a file in {@link FileTree#TEXTS}; otherwise empty
  */
 public record FileNode(Kind kind, int mode, long uid, long gid, String content) implements Serializable {
     private static final long serialVersionUID = 1L;
     private static final int USUAL_MODE = 0755;
 
-    /** A folder that nobody said anything of. */
+    /** A directory with the default owner and mode. */
     public static final FileNode FOLDER = new FileNode(Kind.FOLDER, USUAL_MODE, 0, 0, "");
-    /** A file; of most of them only their place matters. */
+    /** A file without attributes; for most files, only the path matters. */
     public static final FileNode FILE = new FileNode(Kind.FILE, 0, 0, 0, "");
 
-    /** The kinds of what can be at a path. */
+    /** The type of an entry. */
     public enum Kind {
-        /** With whatever is in it. */
+        /** A directory. */
         FOLDER,
-        /** Symbolic. */
+        /** A symbolic link. */
         LINK,
-        /** Everything else. */
+        /** Any other type. */
         FILE
     }
 
@@ -32,7 +32,6 @@ public record FileNode(Kind kind, int mode, long uid, long gid, String content) 
         return new FileNode(Kind.LINK, 0, 0, 0, to);
     }
 
-    /** Whether it is a folder. */
     public boolean isFolder() {
         return kind == Kind.FOLDER;
     }

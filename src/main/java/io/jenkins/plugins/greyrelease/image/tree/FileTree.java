@@ -12,23 +12,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The names in an image. Paths have no slash at their beginning; the root is the empty one. No path and no link leads
- * out of it: {@code ..} in the root is the root, as for a process in a container.
+ * The file tree of an image. Paths have no leading slash, and the root is the empty path. No path or link can leave the
+ * tree: {@code ..} in the root is the root, as for a process in a container.
  *
  * <p>Not thread-safe while it is being changed.
  */
 public final class FileTree implements Serializable {
     private static final long serialVersionUID = 1L;
 
-    /** Files whose content tells who has which number. */
+    /** The files that map user and group names to ids. Their content is kept. */
     static final Set<String> TEXTS = Set.of("etc/passwd", "etc/group");
 
-    /** So many links on the way to one place Linux follows as well. */
+    /** The number of links that Linux follows when it resolves a path. */
     private static final int MOST_LINKS = 40;
 
     private final TreeMap<String, FileNode> nodes;
 
-    /** Nothing but the root. */
+    /** Creates a tree with only the root. */
     public FileTree() {
         this(new TreeMap<>());
     }
@@ -37,31 +37,31 @@ public final class FileTree implements Serializable {
         this.nodes = nodes;
     }
 
-    /** The same again, to be changed. */
+    /** An independent copy that may be modified. */
     public FileTree copy() {
         return new FileTree(new TreeMap<>(nodes));
     }
 
-    /** How many names there are. */
+    /** The number of entries. */
     public int size() {
         return nodes.size();
     }
 
-    /** What is at a path itself; links are not followed. */
+    /** The entry at a path; links are not followed. */
     public Optional<FileNode> at(String path) {
         return path.isEmpty() ? Optional.of(FileNode.FOLDER) : Optional.ofNullable(nodes.get(path));
     }
 
     /**
-     * Where a path leads when all links are followed, whether something is there or not.
+     * Resolves all links in a path. The result need not exist.
      *
-     * @throws IllegalArgumentException if links lead round
+     * @throws IllegalArgumentException if the links form a loop
      */
     public String follow(String path) {
         return walk(path, true);
     }
 
-    /** As {@link #follow}, but a link at the very end is meant itself. */
+    /** Like {@link #follow}, but does not follow a link in the last element. */
     public String followParents(String path) {
         return walk(path, false);
     }
@@ -101,14 +101,14 @@ public final class FileTree implements Serializable {
         }
     }
 
-    /** The folder that something is in. */
+    /** The parent directory of a path. */
     public static String parent(String path) {
         return path.substring(0, Math.max(0, path.lastIndexOf('/')));
     }
 
     /**
-     * Puts something at a path whose links have been followed, with the folders that it takes. What was there goes,
-     * unless both are folders.
+     * Adds an entry at a resolved path, creating missing parent directories. An existing entry is replaced; its
+     * contents are kept only if both are directories.
      */
     public void put(String path, FileNode node) {
         if (path.isEmpty()) {
@@ -127,25 +127,25 @@ public final class FileTree implements Serializable {
         }
     }
 
-    /** Takes something away with all that is in it. */
+    /** Removes an entry and its contents. */
     void remove(String path) {
         nodes.remove(path);
         empty(path);
     }
 
-    /** Takes away all that is in a folder. */
+    /** Removes the contents of a directory. */
     void empty(String path) {
         inside(path).clear();
     }
 
     private SortedMap<String, FileNode> inside(String folder) {
-        // '0' comes right after '/'
+        // '0' is the character after '/'.
         return folder.isEmpty() ? nodes : nodes.subMap(folder + "/", folder + "0");
     }
 
     /**
-     * What matters to somebody who puts files at some paths: the way to them, all that is in them, and wherever links
-     * lead from there. The rest need not travel.
+     * The part of the tree that is relevant to adding files at these paths: their ancestors, their contents, and the
+     * targets of links among them. The rest need not be sent to the agent.
      */
     public FileTree around(Collection<String> paths) {
         TreeMap<String, FileNode> kept = new TreeMap<>();

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
-/** Unpacks gzip, also where several pieces stand one behind the other, as tools that pack in parallel write it. */
+/** Decompresses gzip, including concatenated members, which parallel compressors write. */
 final class Gunzip implements LayerUnpacker.Packing {
     private static final int FIXED = 10;
     private static final int CHECKSUM = 2;
@@ -73,10 +73,10 @@ final class Gunzip implements LayerUnpacker.Packing {
         trailing = TRAILER;
     }
 
-    /** Where the header of a piece ends; -1: it is not all there yet. */
+    /** The end of a member's header, or -1 if the header is incomplete. */
     private static int end(byte[] bytes) {
         if (bytes[0] != 0x1f) {
-            // padding behind the last piece
+            // Padding after the last member.
             return -1;
         }
         if (bytes.length < FIXED) {

@@ -5,7 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The names in one layer, as its bytes come in. One layer each; not thread-safe. */
+/**
+ * Collects the entries of one layer from its bytes as they arrive. Use one instance for each layer; not thread-safe.
+ */
 public final class LayerNames implements AutoCloseable {
     private static final String GONE = ".wh.";
     private static final String ALL_GONE = ".wh..wh..opq";
@@ -17,9 +19,9 @@ public final class LayerNames implements AutoCloseable {
     private record Named(String path, FileNode node, String sameAs) {}
 
     /**
-     * Takes the next bytes.
+     * Consumes the next bytes.
      *
-     * @throws IOException if they are no layer; the message says why
+     * @throws IOException if they are not a valid layer
      */
     public void take(ByteBuffer bytes) throws IOException {
         unpacker.take(bytes);
@@ -30,15 +32,15 @@ public final class LayerNames implements AutoCloseable {
     }
 
     /**
-     * What the image has with this layer on top. To be called at the end of the bytes.
+     * Applies this layer to a file tree. Call it after the last bytes.
      *
-     * @param below what is there without it; stays as it is
-     * @throws IOException if the bytes ended too early
+     * @param below the tree of the lower layers; not modified
+     * @throws IOException if the layer is truncated
      */
     public FileTree onto(FileTree below) throws IOException {
         unpacker.end();
         FileTree all = below.copy();
-        // what a layer takes away was in those below it, wherever in the layer it says so
+        // Apply whiteouts first, because they affect only lower layers, whatever their position in this layer.
         for (Named each : found) {
             String name = each.path().substring(each.path().lastIndexOf('/') + 1);
             String folder = all.follow(FileTree.parent(each.path()));

@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Unpacks a layer whose bytes come in pieces. How it is packed its first bytes say: media types are not always right.
+ * Decompresses a layer whose bytes arrive in chunks. The format is detected from the first bytes, because media types
+ * are not always correct.
  */
 final class LayerUnpacker implements AutoCloseable {
     private static final int MAGIC = 4;
@@ -15,7 +16,7 @@ final class LayerUnpacker implements AutoCloseable {
     private final ByteArrayOutputStream first = new ByteArrayOutputStream();
     private Packing packing;
 
-    /** A way in which layers are packed. */
+    /** A compression format of layers. */
     interface Packing extends AutoCloseable {
         void take(ByteBuffer bytes) throws IOException;
 

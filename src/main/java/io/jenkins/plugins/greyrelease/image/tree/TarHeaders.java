@@ -16,11 +16,11 @@ import org.apache.commons.compress.archivers.tar.TarUtils;
 import org.apache.commons.compress.archivers.zip.ZipEncoding;
 import org.apache.commons.compress.archivers.zip.ZipEncodingHelper;
 
-/** Reads the headers of a tar whose bytes come in pieces, and passes over what is in its files. */
+/** Reads the headers of a tar archive whose bytes arrive in chunks, and skips the file contents. */
 final class TarHeaders {
     private static final int BLOCK = 512;
     private static final int PERMISSIONS = 07777;
-    /** No name and no list of accounts is as long as that. */
+    /** The size limit for a long name, an extended header, or a passwd or group file. */
     private static final int LONGEST = 4 << 20;
 
     private static final ZipEncoding NAMES = ZipEncodingHelper.getZipEncoding("UTF-8");
@@ -36,10 +36,10 @@ final class TarHeaders {
     private boolean ended;
 
     /**
-     * Something in a layer.
+     * An entry of a layer.
      *
-     * @param path without a slash at either end
-     * @param sameAs the path of the file that a hard link is; else empty
+     * @param path without a leading or trailing slash
+     * @param sameAs the target of a hard link; otherwise empty
      */
     record Header(String path, FileNode node, String sameAs) {}
 
@@ -83,9 +83,9 @@ final class TarHeaders {
         }
     }
 
-    /** @throws IOException if there should have been more */
+    /** @throws IOException if the archive is truncated */
     void end() throws IOException {
-        // some archives end without the blocks that say so
+        // Some archives lack the end-of-archive blocks.
         if (!ended && (filled > 0 || passed > 0 || kept != null)) {
             throw new IOException("its archive is cut off");
         }
@@ -101,7 +101,7 @@ final class TarHeaders {
         switch (entry.getLinkFlag()) {
             case TarConstants.LF_PAX_EXTENDED_HEADER_LC, TarConstants.LF_PAX_EXTENDED_HEADER_UC ->
                 keep(size, this::extended);
-            // of what holds for all entries nothing matters here
+            // Global headers have nothing that is needed here.
             case TarConstants.LF_PAX_GLOBAL_EXTENDED_HEADER -> passed = size + padding(size);
             case TarConstants.LF_GNUTYPE_LONGNAME -> keep(size, name -> said.put("path", text(name)));
             case TarConstants.LF_GNUTYPE_LONGLINK -> keep(size, name -> said.put("linkpath", text(name)));
@@ -156,7 +156,7 @@ final class TarHeaders {
         }
     }
 
-    /** Lines such as {@code 20 path=opt/a/file}, the length of each in front. */
+    /** Parses PAX records such as {@code 20 path=opt/a/file}, each prefixed with its length. */
     private void extended(byte[] lines) throws IOException {
         int at = 0;
         while (at < lines.length) {

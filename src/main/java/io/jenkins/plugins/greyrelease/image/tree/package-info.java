@@ -1,5 +1,5 @@
 /**
- * The names in an image: which folders, links and files its layers give, with owners and modes, as whoever unpacks them
- * sees it. Read from the headers in the layers; contents are passed over. Pure.
+ * The file tree of an image: the directories, links and files that result from unpacking its layers, with their owners
+ * and modes. Only the tar headers are read; file contents are skipped. Pure.
  */
 package io.jenkins.plugins.greyrelease.image.tree;

@@ -62,7 +62,7 @@ public final class Folder {
         }
     }
 
-    /** A jar, war or zip with these texts. */
+    /** Writes a jar, war or zip with these text entries. */
     public Folder zip(String name, Map<String, String> texts) {
         try {
             Files.createDirectories(path(name).getParent());
@@ -80,7 +80,7 @@ public final class Folder {
         }
     }
 
-    /** What a Spring Boot build makes, in small. */
+    /** The entries of a minimal Spring Boot jar. */
     public static Map<String, String> springBoot(String code) {
         Map<String, String> files = new LinkedHashMap<>();
         files.put(

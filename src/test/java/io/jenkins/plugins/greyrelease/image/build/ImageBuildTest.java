@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Base images and application images, at stand-in registries in virtual time. */
+/** Builds base images and application images in fake registries, in virtual time. */
 class ImageBuildTest {
     private static final String SCRATCH = """
         from: scratch
@@ -54,7 +54,7 @@ class ImageBuildTest {
         yard.workspace.with("bases/java/start.sh", "#!/bin/sh\nexec java\n").zip("cart.jar", Folder.springBoot("v1"));
     }
 
-    /** Also on another JDK: what a build gives rests on its input alone. */
+    /** The digest depends only on the input, so it is also the same on another JDK. */
     @Test
     void theSameInputGivesTheSameDigestEverywhere() {
         BuiltImage base = yard.stage.end(yard.base(SCRATCH, "1", true));
@@ -65,7 +65,7 @@ class ImageBuildTest {
         assertThat(app.image())
                 .hasToString(
                         "test.example/shop/cart:1.0@sha256:63e8649029c1af3f0ce60b3793ad5239118d3271d551f2b0dd35ad1062dc32bb");
-        // named by the tag that moves, so that whoever compares can see a newer one
+        // The base is named by the released tag, so that a survey can detect a newer version.
         assertThat(app.base())
                 .contains(ImageRef.of("test.example/base/java:released")
                         .at(base.image().digest().orElseThrow()));
@@ -112,7 +112,7 @@ class ImageBuildTest {
         assertThat(config.at("/config/User").asText()).isEqualTo("1000");
         assertThat(config.at("/config/Labels").path(ImageLabels.BASE_DIGEST).asText())
                 .isEqualTo(digest);
-        // the base knows how its applications start, and where it wants them
+        // The base defines how applications start, and where their files go.
         assertThat(config.at("/config").has("Cmd")).isFalse();
         assertThat(config.path("history").toString()).contains("app classes");
         assertThat(manifest.blobs()).hasSize(1 + 1 + 4);
@@ -168,9 +168,9 @@ class ImageBuildTest {
         assertWhole(second.image());
         RegistryTraffic.Amounts after = yard.stage.traffic(yard.test);
         assertThat(after.mounted() - before.mounted()).isEqualTo(35_000);
-        // of the base only its configuration is read
+        // Only the configuration of the base is downloaded.
         assertThat(yard.stage.traffic(yard.hub).down() - read).isLessThan(1000);
-        // and only the application's own bytes are sent
+        // Only the application's own bytes are uploaded.
         assertThat(after.up() - before.up()).isEqualTo(second.uploaded()).isLessThan(30_000);
     }
 
@@ -256,7 +256,7 @@ class ImageBuildTest {
                 .anyMatch(
                         line -> line.startsWith("the checkout does not tell all that it might: when " + "a".repeat(40)))
                 .noneMatch(line -> line.contains("s3cret"));
-        // another commit does not make another version of a base
+        // A base image has no revision label, so that another commit does not change its digest.
         assertThat(yard.manifest(ImageRef.of("test.example/base/java:1")).annotations())
                 .doesNotContainKey(ImageLabels.REVISION);
     }
@@ -351,7 +351,7 @@ class ImageBuildTest {
         assertThat(file.getParent()).doesNotExist();
     }
 
-    /** Everything that the manifests name is there. */
+    /** Asserts that all blobs that the manifests refer to exist. */
     private void assertWhole(ImageRef image) {
         Manifest manifest = yard.manifest(image);
         for (Descriptor each : manifest.manifests()) {

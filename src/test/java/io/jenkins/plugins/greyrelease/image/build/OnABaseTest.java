@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** New layers change nothing of the base but their files. */
+/** New layers add their files without changing anything else in the base. */
 class OnABaseTest {
     private static final String ACCOUNTS = "root:x:0:0::/root:/bin/sh\ntomcat:x:998:997::/:/bin/false\n";
     private static final Stands DEBIAN =
@@ -95,7 +95,7 @@ class OnABaseTest {
                 .hasMessageContainingAll("'nobody-here' is not in /etc/passwd", "by his number");
     }
 
-    /** As in a rehearsal, where nobody knows the users of a base image. */
+    /** As in a rehearsal, where the users of a base image are unknown. */
     @Test
     void usersOfAnImageThatStandsForAnotherAreNotLookedFor() throws IOException {
         yard.hub.put("os/debian", "12", SampleImage.of("debian", 300));
@@ -116,7 +116,7 @@ class OnABaseTest {
                 .hasMessageContaining("conf/a/b cannot go to /etc/passwd/a/b: a folder on the way");
     }
 
-    /** As in a virtual environment of Python. */
+    /** As in a Python virtual environment. */
     @Test
     void aLinkMayLeadToWhatTheBaseHasAndToNothingElseOutside() throws IOException {
         yard.workspace
@@ -140,7 +140,7 @@ class OnABaseTest {
         yard.stage.end(yard.app("cart", DEBIAN, content("dist", "/app"), "1"));
         long read = yard.stage.traffic(yard.hub).down();
         yard.stage.end(yard.app("pay", DEBIAN, content("dist", "/app"), "1"));
-        // its configuration alone
+        // Only the configuration is downloaded.
         assertThat(yard.stage.traffic(yard.hub).down() - read).isLessThan(500);
     }
 
@@ -158,7 +158,7 @@ class OnABaseTest {
         return new Content(artifact, Optional.of(into), Optional.empty(), Optional.empty(), List.of(), List.of());
     }
 
-    /** What is in the layer of a name: permissions and owner, or where it leads. */
+    /** The entries of the named layer, each with its permissions and owner, or its link target. */
     private Map<String, String> entries(BuiltImage built, String layer) throws IOException {
         JsonNode history = yard.config(built.image()).path("history");
         List<Descriptor> blobs = yard.manifest(built.image()).blobs();

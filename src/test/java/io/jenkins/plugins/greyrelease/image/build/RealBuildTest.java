@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Base image and application image, built into a real registry on an image of another one, and what skopeo says of
- * them.
+ * Builds a base image and an application image into a real registry, on an image from a second registry, and verifies
+ * them with skopeo.
  */
 class RealBuildTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -112,13 +112,13 @@ class RealBuildTest {
         assertThat(config.at("/config/Labels").path(ImageLabels.BASE_DIGEST).asText())
                 .isEqualTo(base);
         JsonNode seen = JSON.readTree(skopeo("inspect", "--no-tags", architecture, "shop/cart:1.0"));
-        // two of the JRE, one of the base, four of the jar, the configuration
+        // Two layers of the JRE, one of the base, four of the jar, and the configuration.
         assertThat(seen.path("Layers")).hasSize(2 + 1 + 4 + 1);
         assertThat(config.at("/rootfs/diff_ids")).hasSameSizeAs(seen.path("Layers"));
         assertThat(seen.path("Labels").path(ImageLabels.VERSION).asText()).isEqualTo("1.0");
     }
 
-    /** skopeo checks the digest of everything that it copies; what it wrote is compared with ours. */
+    /** skopeo verifies the digest of everything that it copies. Its copy is then compared with the built manifests. */
     private void assertCopyIsWhole(BuiltImage app) throws Exception {
         Path copy = folder.resolve("copy");
         test.skopeo(

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whole images, by digest, of every kind of input. The digests are promises: they hold for every Java runtime, and who
- * changes them sends all layers of all users again.
+ * Pins the digests of whole images for every kind of input. They must be the same on every Java runtime and must never
+ * change, because all users would have to upload all their layers again.
  */
 class SameDigestTest {
     private static final String DEFINITION = """
@@ -57,7 +57,7 @@ class SameDigestTest {
     }
 
     /**
-     * Another process: Turkish, at another time of day, with files that only their owner may read, made in another
+     * Runs in another process with a Turkish locale, another time zone and umask 077, and creates the files in reverse
      * order.
      */
     @Test
@@ -84,7 +84,7 @@ class SameDigestTest {
         assertThat(other.exitValue()).isZero();
     }
 
-    /** Prints the digests, for the test above and for whoever wants to see those of another runtime. */
+    /** Prints the digests, for the test above and for checking another runtime by hand. */
     public static void main(String[] args) throws IOException {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.US_ASCII);
         digests(Path.of(args[0]), true).forEach((kind, digest) -> out.println(kind + "=" + digest));

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** A workspace and stand-in registries, to build images with. */
+/** A workspace and fake registries for image build tests. */
 final class Yard {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -37,7 +37,7 @@ final class Yard {
             List.of(stage.member(test)),
             host -> Optional.of(hub).filter(each -> each.host().equals(host)).map(stage::client));
 
-    /** The same ones for all builds, as in one process. */
+    /** Shared by all builds, as within one process. */
     Registries registries() {
         return registries;
     }
@@ -112,7 +112,7 @@ final class Yard {
         }
     }
 
-    /** How it failed. */
+    /** Waits for the future and returns its failure. */
     Throwable failure(CompletableFuture<?> future) {
         return stage.end(future.handle((value, failure) -> {
             if (failure == null) {

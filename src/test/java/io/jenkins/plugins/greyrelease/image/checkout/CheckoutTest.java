@@ -28,7 +28,7 @@ class CheckoutTest {
         return Files.writeString(file, text);
     }
 
-    /** A checkout of branch main with one commit in a file of its own. */
+    /** Creates a checkout of the branch main with one loose commit object. */
     private void checkout(String url) throws IOException {
         file("shop/.git/HEAD", "ref: refs/heads/main\n");
         file("shop/.git/refs/heads/main", ID + "\n");

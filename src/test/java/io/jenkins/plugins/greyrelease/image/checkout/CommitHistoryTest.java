@@ -20,7 +20,7 @@ class CommitHistoryTest {
         return all.get(0);
     }
 
-    /** Commits a, b, a branch f from a, its merge m. */
+    /** Creates the commits a and b on main, f on a branch from a, and their merge m. */
     private Path shop() throws Exception {
         assumeTrue(Git.isThere(), "git is not installed: what it writes is not tried");
         Path shop = Files.createDirectory(temp.resolve("shop"));

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The {@code git} of the machine, as {@code A <a@b>}. */
+/** Runs the installed {@code git} as the user {@code A <a@b>}. */
 public final class Git {
     private Git() {}
 
@@ -22,7 +22,7 @@ public final class Git {
         }
     }
 
-    /** What it says; fails if it fails. */
+    /** Returns the command's output; fails the test if the command fails. */
     public static String run(Path folder, String... words) throws Exception {
         List<String> command = new ArrayList<>(List.of("git", "-c", "user.name=A", "-c", "user.email=a@b"));
         command.addAll(List.of(words));

@@ -86,7 +86,7 @@ class ImageCopyTest {
         CompletableFuture<CopyResult> first = start(tagged());
         stage.time.runUntil(
                 () -> gd9.blobs(REPO).size() == 3, stage.time.elapsed().plusSeconds(60));
-        // whatever the first one still does is cut off
+        // Interrupt the rest of the first copy.
         gd9.faults().down(true);
         assertThat(stage.failure(first)).hasMessageStartingWith("registry gd9: ");
         gd9.faults().down(false);
@@ -230,7 +230,7 @@ class ImageCopyTest {
                 .orElseThrow();
     }
 
-    /** Distribution, registry/storage/ocimanifesthandler.go: only layers of the kind for it may be missing. */
+    /** Distribution, registry/storage/ocimanifesthandler.go: only non-distributable layers may be missing. */
     @Test
     void layersThatAreElsewhereTooAreCopiedUnlessTheyAreOfTheKindForThat() {
         SampleImage one = SampleImage.of("one", 100);

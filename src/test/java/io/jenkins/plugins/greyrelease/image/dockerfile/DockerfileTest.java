@@ -7,7 +7,7 @@ import io.jenkins.plugins.greyrelease.image.ImageRef;
 import io.jenkins.plugins.greyrelease.image.build.BuildFailure;
 import org.junit.jupiter.api.Test;
 
-/** What is known of a Dockerfile before it is built. */
+/** Tests the parsing of a Dockerfile's image references. */
 class DockerfileTest {
 
     @Test

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** What a build puts into a cluster. The script itself was tried with BuildKit; here is what it is given. */
+/**
+ * Tests the objects that a build creates in a cluster. The script itself was tried with BuildKit; these tests cover its
+ * inputs.
+ */
 class JobManifestTest {
     private final byte[] context = bytes(2 * JobObjects.PIECE + 17);
     private final BuildOrder order = Orders.order("shop/bases#7", context);

@@ -18,7 +18,10 @@ import io.jenkins.plugins.greyrelease.image.dockerfile.JobState.Waits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a build's objects mean, as real clusters word it where simulated ones do not come to it. */
+/**
+ * Tests the interpretation of a build's objects, with messages from real clusters for states that the simulator does
+ * not produce.
+ */
 class JobReaderTest {
     private final JobReader reader = new JobReader(Orders.WHERE);
 

@@ -13,7 +13,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
-/** A log in pieces. */
+/** Tests the deduplication of a log that is read in several requests. */
 class LogReadingTest {
     private static final Instant START = Instant.parse("2026-05-04T10:00:01Z");
 
@@ -51,7 +51,7 @@ class LogReadingTest {
         assertThat(reading.tail()).isEqualTo(got.subList(Math.max(0, got.size() - 20), got.size()));
     }
 
-    /** As the server: from the beginning of the second on. */
+    /** Like the API server, starts at the beginning of the second. */
     private static List<String> piece(LogReading reading, List<String> lines, int until) {
         Instant from = reading.begin()
                 .map(at -> at.truncatedTo(java.time.temporal.ChronoUnit.SECONDS))
@@ -74,7 +74,7 @@ class LogReadingTest {
         return fresh;
     }
 
-    /** Tenths of a second. */
+    /** The number at the start of a line is in tenths of a second. */
     private static Instant at(String line) {
         return START.plus(Duration.ofMillis(100L * Integer.parseInt(line.substring(0, line.indexOf(' ')))));
     }

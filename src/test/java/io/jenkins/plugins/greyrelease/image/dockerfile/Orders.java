@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** An order to build something. */
+/** Sample build inputs for tests. */
 final class Orders {
     static final BuildsSpec WHERE = new BuildsSpec(
             "build-a",

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The Job of a build and all that belongs to it, as a real API server takes them. Nothing is built there. */
+/** Checks that a real API server accepts the Job of a build and its dependent objects. No image is built. */
 @OnRealClusters
 class RealJobTest {
 
@@ -56,7 +56,7 @@ class RealJobTest {
 
             Job job = maker.create().join();
             maker.furnish(job).join();
-            // once more, as after a restart that came in between
+            // Repeat the calls, as after a restart.
             maker.create().thenCompose(maker::furnish).join();
             real.until("its pod to run", () -> pods(cluster, namespace, order).stream()
                     .anyMatch(pod -> "Running".equals(pod.getStatus().getPhase())));

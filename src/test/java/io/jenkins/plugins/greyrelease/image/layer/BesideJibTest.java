@@ -25,7 +25,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same folder as Jib puts it into a layer: whatever is different is meant to be. */
+/** Compares a layer with the layer that Jib makes from the same directory. All differences must be intentional. */
 class BesideJibTest {
     @TempDir
     private Path temp;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Which files a {@code .dockerignore} leaves out. */
+/** Tests which files a {@code .dockerignore} excludes. */
 class DockerIgnoreTest {
     private final List<String> problems = new ArrayList<>();
 

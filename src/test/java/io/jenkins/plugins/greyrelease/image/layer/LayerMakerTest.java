@@ -40,7 +40,7 @@ class LayerMakerTest {
         workspace = new Folder(Files.createDirectory(temp.resolve("workspace")));
     }
 
-    /** The very digests, also of another JDK on another machine: who changes them breaks the caches of all users. */
+    /** These exact digests must hold on any JDK and machine. Changing them invalidates the caches of all users. */
     @Test
     void theSameFilesGiveTheSameLayersEverywhere() throws IOException {
         workspace
@@ -185,7 +185,7 @@ class LayerMakerTest {
                 assertThat(entry.isSymbolicLink()).isEqualTo(entry.getName().equals("app/out"));
             }
         }
-        // whether the image has something there, only those who know the base can say
+        // Only a caller that knows the base can check whether the link's target exists in the image.
         assertThat(made.outward()).containsEntry("dist/out", secret.toString().substring(1));
         assertThatThrownBy(() -> make(part("elsewhere/secret", "/x")))
                 .hasMessageContaining("elsewhere/secret leads out of the workspace");
@@ -207,7 +207,7 @@ class LayerMakerTest {
         assertThatThrownBy(() -> make(artifact("app.rpm"))).hasMessageContaining("must be a .jar, .war, .zip");
     }
 
-    /** A command in {@code .bin} finds its own package by where the link leads. */
+    /** A command in {@code .bin} finds its package through the target of its link. */
     @Test
     void linksStayLinks() throws IOException {
         workspace

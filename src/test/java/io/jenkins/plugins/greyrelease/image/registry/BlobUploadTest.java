@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** One upload, and registries that answer in their own ways. */
+/** Tests one upload against the differing responses of registries. */
 class BlobUploadTest {
     private static final byte[] CONTENT = new byte[250];
     private static final Descriptor BLOB = Descriptor.of("", Digest.sha256(CONTENT), CONTENT.length);
@@ -142,7 +142,7 @@ class BlobUploadTest {
         assertThat(patch.headers().firstValue("Authorization")).isEmpty();
     }
 
-    /** Distribution makes its addresses from the header Host, in which the usual port is left out. */
+    /** Distribution builds its URLs from the Host header, which omits the default port. */
     @Test
     void theTokenGoesToTheRegistryWhetherItsUsualPortIsWrittenOrNot() {
         script.answer(202, "", "Location", PLACE)

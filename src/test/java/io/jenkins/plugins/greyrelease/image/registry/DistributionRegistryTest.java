@@ -100,13 +100,13 @@ class DistributionRegistryTest {
         byte[] large = content(700_000);
         Descriptor slow = Descriptor.of("", Digest.sha256(large), large.length);
         stage.end(registry.upload(REPO, slow, source(large), UploadListener.NONE));
-        // a piece of 256 KiB takes 52 s, all of it 140 s
+        // A chunk of 256 KiB takes 52 s, and the whole blob 140 s.
         stage.net.speed("us", "test", new Speed(Duration.ofMillis(5), 5_000));
         stage.net.traffic().reset();
         BlobReader reader = stage.end(registry.blob(REPO, slow.digest()).open(0));
         assertThat(stage.end(reader.next(large.length)).remaining()).isEqualTo(large.length);
         assertThat(stage.traffic(there).down()).isEqualTo(large.length);
-        // 87 s for a piece are too long
+        // 87 s for one chunk exceeds the stall timeout.
         stage.net.speed("us", "test", new Speed(Duration.ofMillis(5), 3_000));
         BlobReader stalled = stage.end(registry.blob(REPO, slow.digest()).open(0));
         assertThat(stage.failure(stalled.next(large.length))).hasMessageContaining("no bytes within 60 s");
@@ -129,7 +129,7 @@ class DistributionRegistryTest {
         stage.end(registry.has(REPO, one.digest()));
         int before = stage.traffic(there).requests();
         stage.end(registry.upload(REPO, one, source(small), UploadListener.NONE));
-        // a token to push, the session, the blob
+        // One request each for the push token, the session and the blob.
         assertThat(stage.traffic(there).requests() - before).isEqualTo(3);
         assertThat(there.blobs(REPO)).containsExactly(one.digest().toString());
     }
@@ -151,7 +151,7 @@ class DistributionRegistryTest {
             List<Long> arrived = new ArrayList<>();
             fresh.end(fresh.client(cut).upload(REPO, blob, source(content), arrived::add));
             assertThat(cut.blobs(REPO)).as("cut chunk " + chunk).containsExactly(digest.toString());
-            // half of the chunk had arrived, and was not sent again
+            // Half of the chunk had arrived, and was not sent again.
             assertThat(fresh.traffic(cut).up()).as("cut chunk " + chunk).isEqualTo(content.length);
             assertThat(arrived.stream().mapToLong(Long::longValue).sum()).isEqualTo(content.length);
         }
@@ -213,7 +213,7 @@ class DistributionRegistryTest {
         assertThat(stage.traffic(there).up()).isEqualTo(content.length);
     }
 
-    /** Gives each chunk after a while. */
+    /** A source that delays each chunk. */
     private BlobSource slow(Duration each) {
         return from -> source(content).open(from).thenApply(reader -> new BlobReader() {
             @Override

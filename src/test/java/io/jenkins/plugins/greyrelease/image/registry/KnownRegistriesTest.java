@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The table "What works with which registry" of docs/images.md: a row is a run of the first test. */
+/** Backs the registry compatibility table in docs/images.md: each row is one run of the first test. */
 class KnownRegistriesTest {
     private static final String REPO = "shop/cart";
 
@@ -36,7 +36,7 @@ class KnownRegistriesTest {
     private final KnownRegistries known = new KnownRegistries(stage);
     private final StandInRegistry test = stage.add("test");
 
-    /** Above what GitHub takes. */
+    /** Larger than GitHub's chunk limit. */
     private static final int CHUNK = 5 << 20;
 
     /** A layer of three chunks, and a small one. */

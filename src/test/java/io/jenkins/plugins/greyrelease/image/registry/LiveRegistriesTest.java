@@ -128,7 +128,8 @@ class LiveRegistriesTest {
     }
 
     /**
-     * Images are docker.io/…, and the registry is elsewhere (containerd, core/remotes/docker/resolver.go, DefaultHost).
+     * References use docker.io, but the registry has another host (containerd, core/remotes/docker/resolver.go,
+     * DefaultHost).
      */
     @ParameterizedTest
     @ValueSource(strings = {"https://docker.io", "https://registry-1.docker.io/", "https://index.docker.io/v1/"})
@@ -191,7 +192,7 @@ class LiveRegistriesTest {
                 .hasMessageNotContaining("inside words");
     }
 
-    /** A builder that makes this client, whatever it is told. */
+    /** A builder that ignores all settings and returns this client. */
     private static HttpClient.Builder building(HttpClient client) {
         return (HttpClient.Builder) Proxy.newProxyInstance(
                 LiveRegistriesTest.class.getClassLoader(),

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Blobs from a registry that keeps them elsewhere, and connections that break. */
+/** Tests blob downloads with redirects and broken connections. */
 class RemoteBlobTest {
     private static final String TEXT = "abcdefghijklmnopqrstuvwxyz";
     private static final Digest DIGEST = Digest.sha256(TEXT.getBytes(StandardCharsets.UTF_8));

@@ -19,7 +19,7 @@ class SlicedBodyTest {
         new Random(1).nextBytes(bytes);
     }
 
-    /** Takes as much as it is told to, and keeps it. */
+    /** A subscriber that stores the bytes, and requests a fixed number of slices after each one. */
     private static final class Taker implements Subscriber<ByteBuffer> {
         final ByteArrayOutputStream taken = new ByteArrayOutputStream();
         final List<Integer> sizes = new ArrayList<>();

@@ -31,7 +31,7 @@ class StreamedBodyTest {
         return bytes;
     }
 
-    /** Reads when it is told to. */
+    /** A source whose reads complete only when the test runs them. */
     private VerifiedBody slow() {
         StreamSource source = new StreamSource(() -> new ByteArrayInputStream(content), Runnable::run);
         return new VerifiedBody(blob, from -> source.open(from).thenApply(reader -> new BlobReader() {

@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two clusters, the registry where images are built, one of a data centre, and three versions of a base image. */
+/** Surveys two clusters, with a build registry, a data centre's registry, and three versions of a base image. */
 class BaseSurveyTest {
     private static final SampleImage OLDEST = SampleImage.of("tomcat 1", 10);
     private static final SampleImage OLD = SampleImage.of("tomcat 2", 10);
@@ -239,7 +239,7 @@ class BaseSurveyTest {
             gd9.put("shop/app" + i, "1", image);
             runs("gd9-a", "app" + i, "gd9.example/shop/app" + i + ":1@" + image.digest());
         }
-        // what the tests ran is the same digest
+        // The other registry has the same digest.
         test.put("shop/app0", "1", on("app 0", OLD));
         runs("sh2-a", "app0", "test.example/shop/app0:1@" + digests.get(0));
         gd9.faults().down(true);
@@ -253,7 +253,7 @@ class BaseSurveyTest {
         assertThat(report.summary())
                 .filteredOn(line -> line.startsWith("registry gd9 did not answer: "))
                 .hasSize(1);
-        // those that were under way, each tried five times; the others were not even asked
+        // Only the eight queries in progress were sent, five times each.
         assertThat(stand.requests("gd9")).isLessThanOrEqualTo(8 * 5);
     }
 
@@ -280,7 +280,7 @@ class BaseSurveyTest {
         BaseReport report = survey();
         assertThat(report.findings()).hasSize(5000);
         assertThat(report.count(State.NOT_RELEASED)).isEqualTo(2500);
-        // 50 images, the list of the base's tags, and its four tags
+        // 50 images, the list of the base's tags, and its four tags.
         assertThat(stand.requests("test")).isEqualTo(55);
     }
 }

@@ -10,18 +10,17 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
-/** A layer as other tools write them, for tests. */
+/** Builds a test layer as other tools write them. */
 public final class Layer {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes, "UTF-8");
 
-    /** An empty one. */
     public Layer() {
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
         tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
     }
 
-    /** With a folder of a user and the group of the same number. */
+    /** Adds a directory whose user id and group id are both {@code owner}. */
     public Layer folder(String path, int mode, int owner) {
         TarArchiveEntry entry = new TarArchiveEntry(path);
         entry.setMode(mode);
@@ -29,14 +28,14 @@ public final class Layer {
         return with(entry, "");
     }
 
-    /** With a symbolic link. */
+    /** Adds a symbolic link. */
     public Layer link(String path, String to) {
         TarArchiveEntry entry = new TarArchiveEntry(path, TarConstants.LF_SYMLINK);
         entry.setLinkName(to);
         return with(entry, "");
     }
 
-    /** With a file. */
+    /** Adds a file. */
     public Layer file(String path, String text) {
         return with(new TarArchiveEntry(path), text);
     }
@@ -54,7 +53,7 @@ public final class Layer {
         }
     }
 
-    /** Its archive. */
+    /** The uncompressed tar archive. */
     public byte[] plain() {
         try {
             tar.close();
@@ -64,7 +63,7 @@ public final class Layer {
         }
     }
 
-    /** Its archive, packed. */
+    /** The gzipped tar archive. */
     public byte[] gzip() {
         return gzip(plain());
     }

@@ -25,7 +25,7 @@ class LayerNamesTest {
         assertThat(tree.at("tmp")).contains(new FileNode(FileNode.Kind.FOLDER, 01777, 0, 0, ""));
         assertThat(tree.at("app")).contains(new FileNode(FileNode.Kind.FOLDER, 0750, 2_500_000, 2_500_000, ""));
         assertThat(tree.follow("bin/sh")).isEqualTo("usr/bin/sh");
-        // nobody listed it, and whoever unpacks the layer makes it all the same
+        // The directory has no entry, but unpacking the layer creates it.
         assertThat(tree.at("usr/bin")).contains(FileNode.FOLDER);
         assertThat(tree.at("usr/bin/sh")).contains(FileNode.FILE);
     }
