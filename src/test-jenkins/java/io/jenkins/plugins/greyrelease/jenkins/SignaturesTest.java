@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every class, method, constructor and field in {@code src/jenkins-api} exists in the real Jenkins, linked the same
- * way. What is restricted there is marked so here, and methods have the same type arguments. Does not check: parameter
- * names, other annotations, and what the real ones do.
+ * Checks that every class, method, constructor and field in {@code src/jenkins-api} exists in the real Jenkins and
+ * links in the same way. Restricted members must be marked as such in the stubs, and methods must have the same type
+ * arguments. Parameter names, other annotations and behaviour are not checked.
  */
 class SignaturesTest {
     private static final Path SIGNATURES = Path.of("src/jenkins-api/java");
@@ -42,7 +42,7 @@ class SignaturesTest {
         assertEquals(List.of(), differences(SIGNATURES, compiled, SignaturesTest.class.getClassLoader()));
     }
 
-    /** Compiles the signatures apart and compares them with the classes that {@code real} loads. */
+    /** Compiles the signatures separately and compares them with the classes that {@code real} loads. */
     static List<String> differences(Path signatures, Path compiled, ClassLoader real) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", "-d", compiled.toString()));
         arguments.addAll(List.of("-cp", System.getProperty("java.class.path")));
@@ -110,7 +110,7 @@ class SignaturesTest {
         }
     }
 
-    /** Told by name: the signatures have an annotation of their own. */
+    /** Compares by name, because the signatures have their own copy of the annotation. */
     private static boolean isClosed(AnnotatedElement element) {
         return Arrays.stream(element.getAnnotations())
                 .anyMatch(each -> each.annotationType().getName().equals("org.kohsuke.accmod.Restricted"));
@@ -156,7 +156,7 @@ class SignaturesTest {
         return names(null, theirs).stream().map(Class::getName).collect(Collectors.toSet());
     }
 
-    /** What other classes can link to. */
+    /** The members that other classes can link to. */
     private static List<Member> members(Class<?> mine) {
         List<Member> members = new ArrayList<>();
         members.addAll(Arrays.asList(mine.getDeclaredMethods()));
@@ -201,14 +201,17 @@ class SignaturesTest {
         return thrown;
     }
 
-    /** With type arguments: sources that compile against the signatures compile against the real classes too. */
+    /**
+     * The signature with type arguments, so that sources that compile against the stubs also compile against the real
+     * classes.
+     */
     private static String typed(Method method) {
         return Arrays.stream(method.getGenericParameterTypes())
                 .map(Type::getTypeName)
                 .collect(Collectors.joining(", ", method.getGenericReturnType().getTypeName() + " (", ")"));
     }
 
-    /** With erased types, as the class file links it. */
+    /** The signature with erased types, as the class file links it. */
     private static String shown(Member member) {
         if (member instanceof Executable executable) {
             String parameters = Arrays.stream(executable.getParameterTypes())
@@ -222,7 +225,7 @@ class SignaturesTest {
         return ((Field) member).getType().getName() + " " + member.getName();
     }
 
-    /** Loads the signatures themselves, and whatever else they need from the real Jenkins. */
+    /** Loads the signatures first, and everything else that they need from the real Jenkins. */
     private static final class OwnFirst extends URLClassLoader {
         OwnFirst(Path classes, ClassLoader parent) throws IOException {
             super(new URL[] {classes.toUri().toURL()}, parent);

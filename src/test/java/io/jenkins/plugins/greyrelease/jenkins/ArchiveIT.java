@@ -29,7 +29,7 @@ class ArchiveIT {
     private static Manifest manifest;
     private static Manifest inner;
     private static final List<String> ENTRIES = new ArrayList<>();
-    /** By the jar in {@code WEB-INF/lib}. */
+    /** The entries of each jar in {@code WEB-INF/lib}. */
     private static final Map<String, List<String>> INSIDE = new TreeMap<>();
 
     @BeforeAll
@@ -135,7 +135,7 @@ class ArchiveIT {
         for (Manifest each : List.of(manifest, inner)) {
             assertThat(each.getMainAttributes().getValue("Short-Name")).isEqualTo("grey-release");
             assertThat(each.getMainAttributes().getValue("Plugin-Version")).isNotEmpty();
-            // another plugin in reach has an older j2html
+            // Another plugin on the class path has an older j2html.
             assertThat(each.getMainAttributes().getValue("PluginFirstClassLoader"))
                     .isEqualTo("true");
             assertThat(each.getMainAttributes().getValue("Jenkins-Version")).isEqualTo("2.516.3");

@@ -20,7 +20,7 @@ import net.java.sezpoz.IndexItem;
 import org.jenkinsci.Symbol;
 import org.junit.jupiter.api.Test;
 
-/** The files in which Jenkins looks up what the plugin adds to it. */
+/** Tests the annotation indexes through which Jenkins discovers the plugin's extensions. */
 class IndexesTest {
     private static final Path SYMBOLS =
             Path.of("src/main/resources/META-INF/services/annotations/org.jenkinsci.Symbol");
@@ -76,7 +76,10 @@ class IndexesTest {
         }
     }
 
-    /** Jenkins shows them one below the other, and ends its system page at the first that has no form. */
+    /**
+     * Jenkins renders global configurations in sequence, and stops rendering the system page at the first that has no
+     * form.
+     */
     @Test
     void everyGlobalConfigurationHasAForm() {
         List<JavaClass> all = OURS.stream()

@@ -8,9 +8,9 @@ import javax.xml.transform.stream.StreamResult;
 import org.w3c.dom.Element;
 
 /**
- * Reads and writes objects as Jenkins does, by XStream. It is called by name, since nothing is compiled against it:
- * {@code pom.xml} has it for this alone, in the version of Jenkins. A field that today's class does not have is a
- * failure here, where Jenkins would drop it with a warning.
+ * Reads and writes objects with XStream, as Jenkins does. XStream is called by reflection, because nothing is compiled
+ * against it; {@code pom.xml} includes Jenkins' version of it only for this class. A stored field that the current
+ * class lacks is a failure here, whereas Jenkins would drop it with a warning.
  */
 final class JenkinsXml {
     private static final Object XSTREAM = xstream();

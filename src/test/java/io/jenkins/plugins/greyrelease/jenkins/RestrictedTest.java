@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.kohsuke.accmod.Restricted;
 
 /**
- * Nothing of Jenkins is used that is closed to plugins: its own build refuses that. What is closed is marked in {@code
- * src/jenkins-api}; {@code SignaturesTest} of the other build compares the marks with the real classes.
+ * Checks that the plugin uses no restricted Jenkins API, which the standard plugin build would reject. Restricted
+ * members are marked in {@code src/jenkins-api}; {@code SignaturesTest} in the other build compares these marks with
+ * the real classes.
  */
 class RestrictedTest {
     private static final ArchRule NOTHING_CLOSED = noClasses()

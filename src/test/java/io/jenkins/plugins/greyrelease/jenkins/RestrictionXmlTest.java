@@ -11,7 +11,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.xml.sax.InputSource;
 
-/** Restrictions in the {@code config.xml} of folders, and what is kept of them. */
+/** Tests the XML form of folder restrictions and of their approvals. */
 class RestrictionXmlTest {
     private static final String CONFIG = "io.jenkins.plugins.greyrelease.jenkins.config.";
 

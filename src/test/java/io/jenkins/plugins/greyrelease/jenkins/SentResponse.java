@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.kohsuke.stapler.StaplerResponse2;
 
-/** The answer to a request, as far as pages of ours set it. */
+/** A fake response that records the status and body that the plugin's pages set. */
 public final class SentResponse {
     private final List<Object> statuses = new ArrayList<>();
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
 
-    /** What the page gets. */
+    /** The response object to pass to the page. */
     public StaplerResponse2 response() {
         return (StaplerResponse2) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {StaplerResponse2.class}, (proxy, method, arguments) -> {

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Running pipelines and configuration name our classes and their fields, and are lost where one has another name. What
- * is stored is listed in the {@code classes.txt} of each version.
+ * Running pipelines and stored configuration refer to the plugin's classes and fields by name, and are lost if one is
+ * renamed. The {@code classes.txt} of each version lists the stored names.
  */
 class StoredClassesTest {
     private static final Path STORED = Path.of("src/test/resources/stored");

@@ -26,7 +26,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
-/** What earlier versions wrote into Jenkins' XML files is read completely by today's classes. */
+/** The current classes can read everything that earlier versions wrote into Jenkins' XML files. */
 class StoredXmlTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
     private static final String FIRST = "jenkins.xml";
@@ -67,7 +67,7 @@ class StoredXmlTest {
                 .toList();
     }
 
-    /** Every text by its path, such as {@code /entries/clusters/…ClusterEntry[1]/name}. */
+    /** Every text node by its path, such as {@code /entries/clusters/…ClusterEntry[1]/name}. */
     private static Map<String, String> texts(Element element) {
         Map<String, String> texts = new TreeMap<>();
         texts(element, "", texts);
@@ -90,7 +90,8 @@ class StoredXmlTest {
     }
 
     /**
-     * A field that today's class does not have fails the reading; one that is read wrongly is written wrongly again.
+     * A field that the current class lacks fails the read. A field that is read incorrectly shows up as a difference
+     * when it is written again.
      */
     @ParameterizedTest
     @ValueSource(strings = {FIRST, SECOND})

@@ -14,7 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.kohsuke.stapler.StaplerProxy;
 
-/** Finds what Stapler gives addresses to, by its rules: names, annotations, and the types that getters give. */
+/**
+ * Finds the methods that Stapler exposes as URLs, using its rules: names, annotations, and the return types of getters.
+ */
 final class WebMethods {
     private static final String OURS = "io.jenkins.plugins.greyrelease.";
     private static final Pattern NAME = Pattern.compile("(?:do|js)([A-Z].*)");
@@ -24,20 +26,20 @@ final class WebMethods {
     private WebMethods() {}
 
     /**
-     * One of them.
+     * An exposed method.
      *
-     * @param name in its address
-     * @param post whether it takes nothing else
-     * @param getter whether it only leads to another object
+     * @param name its name in the URL
+     * @param post whether it accepts only POST
+     * @param getter whether it only routes to another object
      */
     record Found(String name, boolean post, boolean getter) {}
 
-    /** Whether there are objects of exactly this class. */
+    /** Whether this is a concrete, named class. */
     static boolean isMade(Class<?> type) {
         return !type.isInterface() && !Modifier.isAbstract(type.getModifiers()) && !type.isAnonymousClass();
     }
 
-    /** Those of a class and of what it inherits from classes of ours. */
+    /** The exposed methods of a class, including those inherited from the plugin's own classes. */
     static List<Found> of(Class<?> type) {
         boolean hasAddress = ModelObject.class.isAssignableFrom(type) || Descriptor.class.isAssignableFrom(type);
         return Arrays.stream(type.getMethods())
@@ -80,7 +82,7 @@ final class WebMethods {
         return name;
     }
 
-    /** Where an action is; null: nowhere. */
+    /** The URL name of an action; null if it has none. */
     static String urlName(Class<?> action) throws ReflectiveOperationException {
         Constructor<?> constructor = action.getDeclaredConstructors()[0];
         constructor.setAccessible(true);

@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.kohsuke.stapler.verb.POST;
 
 /**
- * Everything of ours that has an address: what changes or asks anything takes POST, and {@code docs/jenkins.md} says
- * who may use it. Does not check that it is refused to others; {@code PermissionsTest} does, in Jenkins.
+ * Checks every URL of the plugin: those that change or query anything require POST, and {@code docs/jenkins.md}
+ * documents who may use each. {@code PermissionsTest} checks in a real Jenkins that other users are rejected.
  */
 class WebMethodsTest {
     private static final Path CLASSES = Path.of("target/classes");
     private static final Path VIEWS = Path.of("src/main/resources");
 
-    /** They only read what the page shows as well, so that a browser and a script may ask with GET. */
+    /** These URLs only return data that the page also shows, so browsers and scripts may use GET. */
     private static final Set<String> READING = Set.of(
             "<run>/grey-release/state",
             "/grey-releases/state",
@@ -52,7 +52,7 @@ class WebMethodsTest {
         return ADDRESSES;
     }
 
-    /** Those that an object can have; Jenkins gives objects of theirs an address, or of what they inherit it to. */
+    /** The concrete classes of the plugin. Only their instances get URLs, including those of inherited methods. */
     private static List<Class<?>> classes() throws IOException, ClassNotFoundException {
         List<Class<?>> all = new ArrayList<>();
         try (Stream<Path> files = Files.walk(CLASSES.resolve("io/jenkins/plugins/greyrelease"))) {
@@ -66,7 +66,7 @@ class WebMethodsTest {
         return all.stream().filter(WebMethods::isMade).toList();
     }
 
-    /** Pages lie in folders that are called like their classes; only those of actions have an address of their own. */
+    /** Views are in directories named after their classes. Only the views of actions have their own URL. */
     private static Set<String> views(Class<?> type) throws IOException, ReflectiveOperationException {
         Set<String> names = new TreeSet<>();
         for (Class<?> each = type; each != null && Action.class.isAssignableFrom(type); each = each.getSuperclass()) {
@@ -94,7 +94,7 @@ class WebMethodsTest {
                 + WebMethods.urlName(type) + "/" + last;
     }
 
-    /** What the first column of the table says, {@code *} for any letters. */
+    /** The URL patterns in the first column of the table; {@code *} matches any letters. */
     private static List<String> documented() throws IOException {
         String text = Files.readString(Path.of("docs/jenkins.md"));
         int begin = text.indexOf("\n### Addresses and permissions\n");
@@ -117,7 +117,7 @@ class WebMethodsTest {
     void whatDoesMoreThanReadTakesPost() throws Exception {
         Set<String> open = new TreeSet<>();
         addresses().forEach((address, guarded) -> {
-            // help is for everybody who sees the form
+            // Help is available to anyone who can see the form.
             if (!guarded && !address.endsWith("Step/help")) {
                 open.add(address);
             }
@@ -139,26 +139,26 @@ class WebMethodsTest {
                 .anyMatch(address -> covers(each, address)));
     }
 
-    /** What the finder has to find. */
+    /** A fixture for the finder. */
     public abstract static class Example implements Action {
-        /** Has an address. */
+        /** Exposed, without POST. */
         public void doHarm() {}
 
-        /** Has one too. */
+        /** Exposed, with POST. */
         @POST
         public void doGood() {}
 
-        /** An object that has addresses of its own. */
+        /** Routes to an object that has its own URLs. */
         public ReleasesPage getPage() {
             return null;
         }
 
-        /** Text has none. */
+        /** Not exposed, because it returns a string. */
         public String getText() {
             return "";
         }
 
-        /** Nothing of Stapler's. */
+        /** Not exposed, although its name starts with "do". */
         public void done() {}
     }
 

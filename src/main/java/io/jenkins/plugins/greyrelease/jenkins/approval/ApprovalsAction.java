@@ -28,8 +28,8 @@ import org.kohsuke.stapler.StaplerResponse2;
 import org.kohsuke.stapler.verb.POST;
 
 /**
- * "Approvals" of a run: stores their records with the run and shows them on the build page, on a page of their own and
- * as JSON. Thread-safe.
+ * The "Approvals" action of a run. It stores the approval records with the run, and shows them on the build page, on a
+ * separate page and as JSON. Thread-safe.
  */
 public class ApprovalsAction implements RunAction2, StaplerProxy {
     /**
@@ -90,7 +90,7 @@ public class ApprovalsAction implements RunAction2, StaplerProxy {
         run = loaded;
     }
 
-    /** The run; for the page's frame. */
+    /** The run, for the page layout. */
     public Run<?, ?> getRun() {
         return run;
     }
@@ -117,7 +117,7 @@ public class ApprovalsAction implements RunAction2, StaplerProxy {
         return this;
     }
 
-    /** What the build page shows; empty without the permission. */
+    /** The summary for the build page; empty without the view permission. */
     public String summary() {
         return run.getParent().hasPermission(GreyPermissions.VIEW)
                 ? new ApprovalsMarkup(PageReader.current()).summary(approvals(), getUrlName() + "/")
@@ -158,11 +158,11 @@ public class ApprovalsAction implements RunAction2, StaplerProxy {
     }
 
     /**
-     * Receives a vote. Refuses one that would not count.
+     * Receives a vote. Rejects a vote that would not count.
      *
-     * @param approval its id
+     * @param approval the id of the approval
      * @param vote {@code yes} or {@code no}
-     * @param comment may be left out
+     * @param comment optional
      */
     @POST
     public void doVote(

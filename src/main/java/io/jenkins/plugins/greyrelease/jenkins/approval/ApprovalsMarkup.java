@@ -41,7 +41,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Records of approvals as HTML for one reader, and as JSON. */
+/** Renders approval records as HTML for one viewer, and as JSON. */
 public final class ApprovalsMarkup {
 
     private static final Pattern ADDRESS = Pattern.compile("https?://[^\\s<>\"]+[^\\s<>\".,;:!?)]");
@@ -49,18 +49,18 @@ public final class ApprovalsMarkup {
     private final PageReader reader;
     private final String voteUrl;
 
-    /** @param reader of the page */
+    /** @param reader the viewer of the page */
     public ApprovalsMarkup(PageReader reader) {
         this(reader, "vote");
     }
 
-    /** @param voteUrl where the forms of the page send votes */
+    /** @param voteUrl the URL to which the page's forms post votes */
     ApprovalsMarkup(PageReader reader, String voteUrl) {
         this.reader = reader;
         this.voteUrl = voteUrl;
     }
 
-    /** For the build page: a line for each. */
+    /** The summary for the build page, with one line for each approval. */
     String summary(List<Approval> approvals, String link) {
         return reader.page(() -> div().withClass("grey-page")
                 .with(
@@ -73,11 +73,11 @@ public final class ApprovalsMarkup {
     }
 
     /**
-     * The page.
+     * Renders the page.
      *
-     * @param mayVote whether the viewer may vote on it
+     * @param mayVote whether the viewer may vote on an approval
      * @param briefing the summary for voters
-     * @param crumbField empty: forms need no crumb
+     * @param crumbField empty if forms need no crumb
      */
     String page(
             List<Approval> approvals,
@@ -117,7 +117,7 @@ public final class ApprovalsMarkup {
         return reader.page(() -> briefing(briefing).render());
     }
 
-    /** Addresses in it are links. */
+    /** Renders the URLs in the text as links. */
     private static ContainerTag<?> briefing(List<Message> lines) {
         String text = lines.stream().map(Message::shown).collect(Collectors.joining("\n"));
         ContainerTag<?> all = div().withClass("grey-briefing");
@@ -194,7 +194,7 @@ public final class ApprovalsMarkup {
                 : say("page.approval-waiting", "waiting, {0}", approval.state());
     }
 
-    /** All records, oldest first; open ones with the summary for voters. */
+    /** All records, oldest first. Open approvals include the summary for voters. */
     static String json(List<Approval> approvals, Function<Approval, List<Message>> briefing) {
         ObjectNode root = Json.createObjectNode();
         ArrayNode all = root.putArray("approvals");

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import jenkins.scm.RunWithSCM;
 
-/** Commits from Jenkins' changelogs: for each run, those that the previous one did not have. */
+/** Reads commits from Jenkins' changelogs, which list for each run the commits that the previous run did not have. */
 public final class Changelogs {
-    /** How many runs to read at most. */
+    /** The maximum number of runs to read. */
     private static final int MOST_RUNS = 100;
 
     private static final int SHORT = 12;
@@ -49,7 +49,7 @@ public final class Changelogs {
      *
      * @param runs by {@code Run.getExternalizableId()}
      * @param user whether the security realm has a user with this id
-     * @return empty if one of them, or one in between, is gone
+     * @return empty if one of these runs, or a run in between, was deleted
      */
     static Optional<List<LoggedCommit>> since(Set<String> runs, Run<?, ?> run, Predicate<String> user) {
         List<LoggedCommit> commits = new ArrayList<>();

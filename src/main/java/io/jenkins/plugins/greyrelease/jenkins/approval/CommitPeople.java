@@ -11,10 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Finds the Jenkins users behind the authors of commits. Every user who may have an author's address must not vote. An
+ * Maps commit authors to Jenkins users. Any user who might own an author's email address is excluded from voting. An
  * author counts as known only if an administrator has mapped the address, or the address itself is a user id.
  *
- * <p>Thread-safe. May call the security realm, which can take a while.
+ * <p>Thread-safe. May call the security realm, which can be slow.
  */
 final class CommitPeople implements Duties.Who {
     private final MailAddresses addresses;

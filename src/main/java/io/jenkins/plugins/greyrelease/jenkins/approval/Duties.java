@@ -19,20 +19,20 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * People who are involved in a run's change: those who started the run or an upstream run, and the authors of all
- * commits that are released but do not run yet, with the Jenkinsfile and shared libraries. Authors in Jenkins'
- * changelogs since the last successful run are included.
+ * The people involved in a run's change: those who started the run or an upstream run, and the authors of all commits
+ * that the run releases and that are not deployed yet, including those of the Jenkinsfile and shared libraries. Authors
+ * in Jenkins' changelogs since the last successful run are included.
  *
- * <p>Does not include: people who edited a Pipeline script on the job's page.
+ * <p>Users who edited a Pipeline script on the job's page are not included.
  *
- * @param people what each person did, by the person's key
- * @param unknown why there may be more people, in words
+ * @param people each person's involvement, by the person's key
+ * @param unknown the reasons why the list may be incomplete
  */
 record Duties(Map<String, Message> people, List<Message> unknown) {
 
-    /** Looks people up. */
+    /** Looks up users. */
     interface Who {
-        /** The user behind a commit's author. */
+        /** The Jenkins users that correspond to a commit author. */
         Identity of(CommitAuthor author);
 
         /** Whether the security realm has a user with this id. */
@@ -43,11 +43,11 @@ record Duties(Map<String, Message> people, List<Message> unknown) {
     }
 
     /**
-     * Finds these people.
+     * Finds the people involved in a run.
      *
-     * @param image the image to release; empty: not known
-     * @param before what ran when the run began
-     * @param made the commit that an image was built from
+     * @param image the image to release; empty if unknown
+     * @param before the versions that were deployed when the run started
+     * @param made returns the commit that an image was built from
      */
     static Duties of(Run<?, ?> run, String image, Production before, Function<String, Optional<String>> made, Who who) {
         Map<String, Message> people = new LinkedHashMap<>();

@@ -32,9 +32,9 @@ import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.core.GrantedAuthority;
 
 /**
- * Looks approvers up in the security realm, each time again. A user who can no longer be looked up cannot approve.
+ * Looks approvers up in the security realm, without caching. A user who can no longer be looked up cannot approve.
  *
- * <p>Thread-safe. A realm such as LDAP may take a while.
+ * <p>Thread-safe. A realm such as LDAP may be slow.
  */
 public final class JenkinsPeople implements ApproverDirectory {
     private static final Logger LOGGER = Logger.getLogger(JenkinsPeople.class.getName());
@@ -46,7 +46,7 @@ public final class JenkinsPeople implements ApproverDirectory {
     private final VoteSubject ballot;
     private Duties duties;
 
-    /** The people of a run, for a vote on this subject. */
+    /** Creates the directory for a vote on this subject in a run. */
     public JenkinsPeople(Run<?, ?> run, VoteSubject ballot) {
         this.run = run;
         this.ballot = ballot;
@@ -67,7 +67,7 @@ public final class JenkinsPeople implements ApproverDirectory {
                 .isPresent();
     }
 
-    /** The folders above the job decide. */
+    /** Applies the restrictions of the job's parent folders. */
     @Override
     public boolean admits(String person) {
         return !Jenkins.get().isUseSecurity()
@@ -125,8 +125,8 @@ public final class JenkinsPeople implements ApproverDirectory {
     }
 
     /**
-     * The user whose id is the account's name. In Jira Cloud, accounts have no names, and the address identifies the
-     * user: Cloud verifies addresses, while people can set their own in a Data Center.
+     * The user whose id is the account's name. Jira Cloud accounts have no names, so their email address identifies the
+     * user. That is safe only in Cloud, which verifies addresses; in Jira Data Center, users can set their own.
      */
     @Override
     public Optional<String> known(Account account) {
@@ -149,8 +149,8 @@ public final class JenkinsPeople implements ApproverDirectory {
     }
 
     /**
-     * The person's login: that of the current request if it is the same person, otherwise from the realm. Threads
-     * without a request do not count, because most run as SYSTEM.
+     * The user's authentication: from the current request if the same user made it, otherwise from the realm. The
+     * authentication of a thread without a request is ignored, because most such threads run as SYSTEM.
      */
     private static Optional<Authentication> login(String person) {
         Authentication current = Jenkins.getAuthentication2();

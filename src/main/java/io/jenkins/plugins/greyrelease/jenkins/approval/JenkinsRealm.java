@@ -15,7 +15,9 @@ import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.userdetails.UserDetails;
 
-/** The security realm of this Jenkins. Reads properties of users as SYSTEM, because others see only their own. */
+/**
+ * The security realm of this Jenkins. User properties are read as SYSTEM, because other users can see only their own.
+ */
 final class JenkinsRealm implements Realm {
     private static final Logger LOGGER = Logger.getLogger(JenkinsRealm.class.getName());
     /** The property that Jenkins adds to a user at each login, even if the realm cannot look users up. */
@@ -104,7 +106,7 @@ final class JenkinsRealm implements Realm {
         }
     }
 
-    /** The address from the plugin Mailer, if it is installed; Jenkins itself has none. */
+    /** The email address from the Mailer plugin, if it is installed; Jenkins core stores none. */
     private static Optional<String> address(UserProperty property) {
         if (!property.getClass().getName().equals(MAILER)) {
             return Optional.empty();

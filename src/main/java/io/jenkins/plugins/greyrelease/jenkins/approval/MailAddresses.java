@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds Jenkins users by e-mail address. People set their own address, and a commit can set that of others: only the
- * security realm proves whose it is.
+ * Finds Jenkins users by email address. Users set their own address, and a commit can set the address of another user,
+ * so only the security realm can prove who owns an address.
  *
- * <p>Thread-safe. May call the security realm, which can take a while.
+ * <p>Thread-safe. May call the security realm, which can be slow.
  */
 final class MailAddresses {
     private final Realm realm;
@@ -21,8 +21,8 @@ final class MailAddresses {
     }
 
     /**
-     * The user who logs in with this address: reliable enough to allow something. A user record in Jenkins is not,
-     * since a commit can create one.
+     * The user who logs in with this address. This is reliable enough to grant access, whereas a user record in Jenkins
+     * is not, because a commit can create one.
      */
     Optional<String> proven(String address) {
         return address.contains("@")
@@ -31,8 +31,8 @@ final class MailAddresses {
     }
 
     /**
-     * The ids of all users who may have this address, by any source: reliable enough to forbid something, never to
-     * allow it. Uses the addresses that were known at the first call.
+     * The ids of all users who might own this address, according to any source. This may be used to deny access, but
+     * never to grant it. Uses the addresses that were known at the first call.
      */
     synchronized Set<String> claimed(String address) {
         if (claims == null) {

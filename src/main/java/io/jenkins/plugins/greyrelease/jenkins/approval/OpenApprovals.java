@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public class OpenApprovals {
     private final List<Entry> open = new CopyOnWriteArrayList<>();
 
-    /** @param run supplies its present id: a folder may be renamed meanwhile */
+    /** @param run supplies the run's current id, which changes if a folder is renamed */
     private record Entry(Supplier<String> run, String approval, Open waiting) {
         boolean is(String otherRun, String otherApproval) {
             return approval.equals(otherApproval) && run.get().equals(otherRun);
@@ -38,7 +38,7 @@ public class OpenApprovals {
     /**
      * Adds an approval.
      *
-     * @param run supplies its present id
+     * @param run supplies the run's current id
      */
     public void add(Supplier<String> run, String approval, Open waiting) {
         open.add(new Entry(run, approval, waiting));
@@ -57,7 +57,7 @@ public class OpenApprovals {
                 .findFirst();
     }
 
-    /** Ends the approvals of a run that is gone. */
+    /** Withdraws the approvals of a run that has ended or was deleted. */
     void gone(String run, String why) {
         List<Entry> left =
                 open.stream().filter(each -> each.run().get().equals(run)).toList();

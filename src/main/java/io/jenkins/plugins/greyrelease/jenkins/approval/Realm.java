@@ -4,22 +4,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Looks people up in Jenkins' user records and its security realm. Nothing is cached, so it may take a while. */
+/** Looks users up in Jenkins' user records and its security realm. Nothing is cached, so calls may be slow. */
 interface Realm {
 
     /** The id of a user with a record in Jenkins; a commit may have created the record. */
     Optional<String> user(String id);
 
-    /** Whether a user has logged in with this id, or the realm knows groups of the user. */
+    /** Whether a user has logged in with this id, or the realm returns groups for the user. */
     boolean vouchesFor(String id);
 
     /**
-     * The id of the user whom the realm finds by an e-mail address and confirms. Entra ID does that; its ids are not
-     * addresses.
+     * The id of the user that the realm finds for an email address and confirms as its owner. Entra ID supports this;
+     * its user ids are not addresses.
      */
     Optional<String> find(String address);
 
-    /** Whether a user with this id has logged in, or could, as far as the realm can look users up. */
+    /** Whether a user with this id has logged in, or exists in a realm that supports user lookup. */
     boolean knows(String id);
 
     /**

@@ -18,8 +18,9 @@ import org.kohsuke.stapler.StaplerResponse2;
 import org.kohsuke.stapler.verb.POST;
 
 /**
- * Where Slack sends clicks on buttons: {@code https://jenkins.example/grey-release-slack/}. There is no login here: the
- * signature proves that Slack has sent a click, and the configuration says who clicked.
+ * The endpoint to which Slack posts button clicks: {@code https://jenkins.example/grey-release-slack/}. It needs no
+ * Jenkins login: the signature proves that Slack sent the click, and the configuration maps the Slack account to a
+ * user.
  */
 @Extension
 public class SlackVotes extends SignedWebhook {
@@ -36,8 +37,8 @@ public class SlackVotes extends SignedWebhook {
     }
 
     /**
-     * Receives one click. Slack waits for three seconds, and shows the person that it failed if the status is not 200,
-     * so the vote itself is counted on another thread.
+     * Receives one click. Slack shows the user an error unless it gets status 200 within three seconds, so the vote
+     * itself is counted on another thread.
      */
     @POST
     public void doIndex(StaplerRequest2 request, StaplerResponse2 response) throws IOException {
@@ -74,7 +75,7 @@ public class SlackVotes extends SignedWebhook {
         answer(response, HttpServletResponse.SC_OK, "");
     }
 
-    /** Requests of Slack have no crumb. */
+    /** Slack's requests have no CSRF crumb. */
     @Extension
     public static class NoCrumb extends CrumbFree {
         public NoCrumb() {

@@ -4,7 +4,7 @@ import io.jenkins.plugins.greyrelease.approval.Vote;
 import org.kohsuke.stapler.Stapler;
 import org.kohsuke.stapler.StaplerRequest2;
 
-/** Where a vote was given. */
+/** Determines the interface through which a vote was cast. */
 public final class VoteOrigin {
     public static final String BLUE_OCEAN = "Blue Ocean";
 
@@ -17,10 +17,9 @@ public final class VoteOrigin {
     }
 
     /**
-     * The origin of a request: pages post with a session, programs with a token.
+     * The origin of a request: pages post with a session, and API clients with a token.
      *
-     * @param path of the request
-     * @param token whether the request has its own credentials
+     * @param token whether the request has an Authorization header
      */
     static String of(String path, boolean token) {
         if (path.contains("/blue/rest/")) {

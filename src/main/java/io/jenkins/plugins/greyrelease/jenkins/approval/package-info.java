@@ -1,2 +1,2 @@
-/** Approvals in Jenkins: users, their part in a change, and the records on the run. */
+/** Approvals in Jenkins: users, their involvement in a change, and the records stored with the run. */
 package io.jenkins.plugins.greyrelease.jenkins.approval;

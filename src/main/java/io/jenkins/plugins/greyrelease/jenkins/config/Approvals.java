@@ -10,11 +10,11 @@ import java.util.TreeMap;
 /**
  * The folder restrictions that administrators have approved. Immutable.
  *
- * @param hashes what {@link Restricted#hash} was when it was approved, by the full name of the folder
+ * @param hashes the {@link Restricted#hash} at the time of approval, by the full name of the folder
  */
 record Approvals(SortedMap<String, String> hashes) {
     /**
-     * Replaces the hash of a restriction that somebody without the right to approve it has moved; never a real hash.
+     * Replaces the hash when a user who may not approve restrictions has moved the folder. It never equals a real hash.
      */
     private static final String MOVED = "moved";
 
@@ -23,10 +23,10 @@ record Approvals(SortedMap<String, String> hashes) {
     }
 
     /**
-     * Whether a folder's restriction is approved.
+     * The approval status of a folder's restriction.
      *
-     * @param now its present restriction; empty: none
-     * @return empty: it has none and needs none
+     * @param now the folder's current restriction; empty if it has none
+     * @return empty if the folder has no restriction and none is approved for it
      */
     Optional<Standing> standing(String folder, Optional<Restricted> now) {
         String approved = hashes.get(folder);
@@ -46,14 +46,17 @@ record Approvals(SortedMap<String, String> hashes) {
         return new Approvals(changed);
     }
 
-    /** Approves that a folder has no restriction. */
+    /** Approves the removal of a folder's restriction. */
     Approvals without(String folder) {
         SortedMap<String, String> changed = new TreeMap<>(hashes);
         changed.remove(folder);
         return new Approvals(changed);
     }
 
-    /** Forgets a deleted folder and everything in it: a new folder of the same name has no approval. */
+    /**
+     * Removes the approvals of a deleted folder and its subfolders, so that a new folder of the same name is not
+     * approved.
+     */
     Approvals deleted(String folder) {
         SortedMap<String, String> changed = new TreeMap<>(hashes);
         changed.keySet().removeIf(name -> isIn(name, folder));
@@ -61,9 +64,8 @@ record Approvals(SortedMap<String, String> hashes) {
     }
 
     /**
-     * Updates the approvals after a folder was renamed or moved with everything in it. They stay valid, except if the
-     * folder has left a restriction that narrowed it and was moved by somebody who may not approve that: then it needs
-     * a new approval.
+     * Updates the approvals after a folder was renamed or moved with its contents. They stay valid, unless a
+     * non-administrator has moved the folder out of a restricted parent folder. In that case they need a new approval.
      */
     Approvals moved(String before, String after, boolean byAdministrator) {
         SortedMap<String, String> changed = new TreeMap<>();

@@ -21,9 +21,9 @@ import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.StaplerRequest2;
 
 /**
- * Decides which folder restrictions count. People who may configure a folder can write any restriction into its
- * {@code config.xml}, so only those that an administrator has saved or approved allow something. Restrictions from
- * before the first use of this class count as well.
+ * Decides which folder restrictions are in effect. Users who may configure a folder can write any restriction into its
+ * {@code config.xml}, so a restriction grants access only if an administrator has saved or approved it. Restrictions
+ * that existed before the first use of this class are also in effect.
  *
  * <p>Thread-safe.
  */
@@ -51,14 +51,14 @@ public class ApprovedRestrictions extends GlobalConfiguration implements Persist
         return true;
     }
 
-    /** For Configuration as Code: each the full name of a folder and the hash of its restriction. */
+    /** For Configuration as Code. Each entry has the full name of a folder and the hash of its restriction. */
     public synchronized List<String> getApproved() {
         return approvals().hashes().entrySet().stream()
                 .map(each -> each.getKey() + " " + each.getValue())
                 .toList();
     }
 
-    /** Approves these as well. */
+    /** Adds these approvals to the existing ones. */
     public void setApproved(List<String> lines) {
         for (String line : lines == null ? List.<String>of() : lines) {
             int blank = line.strip().lastIndexOf(' ');
@@ -85,7 +85,7 @@ public class ApprovedRestrictions extends GlobalConfiguration implements Persist
         }
     }
 
-    /** Approves all present restrictions, the first time. */
+    /** Approves all existing restrictions on first use. */
     synchronized void begin() {
         if (begun) {
             return;
@@ -110,7 +110,7 @@ public class ApprovedRestrictions extends GlobalConfiguration implements Persist
         return folders;
     }
 
-    /** The rule of a folder; empty: it has no restriction and needs none. */
+    /** The rule of a folder; empty if it has no restriction and none is approved for it. */
     Optional<FolderRule> rule(AbstractFolder<?> folder) {
         begin();
         Optional<Restricted> says = ReleaseRestriction.of(folder).map(ReleaseRestriction::says);
@@ -122,17 +122,17 @@ public class ApprovedRestrictions extends GlobalConfiguration implements Persist
                 .map(standing -> new FolderRule(folder.getFullName(), standing, says.orElse(Restricted.NOTHING)));
     }
 
-    /** The rules of all folders that have one or should. */
+    /** The rules of all folders that have a current or an approved restriction. */
     List<FolderRule> rules() {
         return folders().stream().flatMap(folder -> rule(folder).stream()).toList();
     }
 
-    /** Whether an approved restriction names registries. */
+    /** Whether any approved restriction lists registries. */
     boolean nameRegistries() {
         return rules().stream().anyMatch(FolderRule::namesRegistries);
     }
 
-    /** Called when an administrator has saved a folder's restriction; empty: the folder has none. */
+    /** Called when an administrator has saved a folder's restriction, which is empty if the folder has none. */
     void approve(String folder, Optional<ReleaseRestriction> restriction) {
         begin();
         change(approvals -> restriction

@@ -10,12 +10,11 @@ final class ArgumentDefaults {
     private ArgumentDefaults() {}
 
     /**
-     * The arguments of a call: what was given, and for what was not, the job's defaults that the step has a parameter
-     * for. The default batches are for releases only: a rollback without batches rolls back all at once, as fast as it
-     * can.
+     * Merges the given arguments with the job's defaults for the step's other parameters. The default batches apply
+     * only to releases, because a rollback without batches should roll back all pods at once, as fast as possible.
      *
-     * @param defaults by parameter name; null for what the job does not set
-     * @param given by parameter name; null or a blank text counts as not given
+     * @param defaults by parameter name; null if the job sets no default
+     * @param given by parameter name; null or a blank string counts as not given
      */
     static Map<String, Object> under(StepSpec step, Map<String, ?> defaults, Map<String, Object> given) {
         Map<String, Object> all = new LinkedHashMap<>();

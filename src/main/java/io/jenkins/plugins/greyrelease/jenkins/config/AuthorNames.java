@@ -10,13 +10,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The administrator's mapping from authors of commits to Jenkins users. Immutable.
+ * The administrator's mapping from commit authors to Jenkins users. Immutable.
  *
  * <p>Example: with {@code @corp.example, eve@home.example=esmith}, {@code alice@corp.example} is {@code alice}, and
  * {@code eve@home.example} is {@code esmith}.
  *
- * @param people ids by address, in lower case
- * @param domains domains whose addresses are the user id followed by the domain
+ * @param people user ids by lower-case email address
+ * @param domains domains in which the local part of an address is the user id
  */
 public record AuthorNames(Map<String, String> people, Set<String> domains) {
     public AuthorNames {
@@ -25,10 +25,10 @@ public record AuthorNames(Map<String, String> people, Set<String> domains) {
     }
 
     /**
-     * Reads the text of the form.
+     * Parses the text of the form field.
      *
-     * @param text null: nothing
-     * @param problems gets every wrong entry; those are left out
+     * @param text null for no entries
+     * @param problems receives each invalid entry, which is skipped
      */
     static AuthorNames of(@CheckForNull String text, Problems problems) {
         Map<String, String> people = new TreeMap<>();
@@ -51,7 +51,7 @@ public record AuthorNames(Map<String, String> people, Set<String> domains) {
         return new AuthorNames(people, domains);
     }
 
-    /** The user id for an address; empty: not mapped. */
+    /** The user id for an email address; empty if it is not mapped. */
     public Optional<String> user(String address) {
         String key = address.strip().toLowerCase(Locale.ROOT);
         int at = key.indexOf('@');

@@ -17,7 +17,7 @@ import org.kohsuke.stapler.DataBoundSetter;
 import org.kohsuke.stapler.QueryParameter;
 import org.kohsuke.stapler.verb.POST;
 
-/** Where Dockerfiles are built, as typed on the system page, valid or not; texts that are not set are null. */
+/** The settings for Dockerfile builds as entered on the system page, possibly invalid. Unset strings are null. */
 public final class BuildsEntry implements Describable<BuildsEntry> {
     private final String cluster;
     private String namespace;
@@ -35,39 +35,34 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
         this.cluster = FormTexts.orNull(cluster);
     }
 
-    /** Name of the cluster that builds. */
     public @CheckForNull String getCluster() {
         return cluster;
     }
 
-    /** The namespace of the builds. */
     public @CheckForNull String getNamespace() {
         return namespace;
     }
 
-    /** Sets the namespace of the builds. */
     @DataBoundSetter
     public void setNamespace(String namespace) {
         this.namespace = FormTexts.orNull(namespace);
     }
 
-    /** BuildKit's image. */
+    /** The BuildKit image. */
     public @CheckForNull String getImage() {
         return image;
     }
 
-    /** Sets BuildKit's image. */
     @DataBoundSetter
     public void setImage(String image) {
         this.image = FormTexts.orNull(image);
     }
 
-    /** Name of the Secret that the image is pulled with. */
+    /** The name of the pull Secret for the BuildKit image. */
     public @CheckForNull String getPullSecret() {
         return pullSecret;
     }
 
-    /** Sets the name of the Secret that the image is pulled with. */
     @DataBoundSetter
     public void setPullSecret(String pullSecret) {
         this.pullSecret = FormTexts.orNull(pullSecret);
@@ -78,57 +73,50 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
         return credentialsId;
     }
 
-    /** Sets the id of the credentials that builders use for registries. */
     @DataBoundSetter
     public void setCredentialsId(String credentialsId) {
         this.credentialsId = FormTexts.orNull(credentialsId);
     }
 
-    /** The platform of the images. */
     public @CheckForNull String getPlatform() {
         return platform;
     }
 
-    /** Sets the platform of the images. */
     @DataBoundSetter
     public void setPlatform(String platform) {
         this.platform = FormTexts.orNull(platform);
     }
 
-    /** The CPU of a build. */
+    /** The CPU request and limit of a build. */
     public @CheckForNull String getCpu() {
         return cpu;
     }
 
-    /** Sets the CPU of a build. */
     @DataBoundSetter
     public void setCpu(String cpu) {
         this.cpu = FormTexts.orNull(cpu);
     }
 
-    /** The memory of a build. */
+    /** The memory request and limit of a build. */
     public @CheckForNull String getMemory() {
         return memory;
     }
 
-    /** Sets the memory of a build. */
     @DataBoundSetter
     public void setMemory(String memory) {
         this.memory = FormTexts.orNull(memory);
     }
 
-    /** How long a build may take. */
     public @CheckForNull String getTimeout() {
         return timeout;
     }
 
-    /** Sets how long a build may take. */
     @DataBoundSetter
     public void setTimeout(String timeout) {
         this.timeout = FormTexts.orNull(timeout);
     }
 
-    /** As {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader#of} takes it. */
+    /** The values in the format that {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader#of} accepts. */
     Map<String, Object> values() {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("cluster", cluster);
@@ -143,7 +131,7 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
         return values;
     }
 
-    /** Its form: what it checks. */
+    /** Validates the form. */
     @Extension
     public static class DescriptorImpl extends Descriptor<BuildsEntry> {
         @Override
@@ -151,7 +139,6 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
             return Language.current().say("page.builds", "Builds");
         }
 
-        /** Whether it is a namespace. */
         @POST
         public FormValidation doCheckNamespace(@QueryParameter String cluster, @QueryParameter String namespace) {
             BuildsEntry entry = new BuildsEntry(null);
@@ -159,7 +146,6 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
             return ConfigForms.checkBegun(() -> FieldChecks.builds(entry.values(), "namespace"), cluster, namespace);
         }
 
-        /** Whether it can be an image. */
         @POST
         public FormValidation doCheckImage(@QueryParameter String cluster, @QueryParameter String image) {
             BuildsEntry entry = new BuildsEntry(null);
@@ -167,7 +153,7 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
             return ConfigForms.checkBegun(() -> FieldChecks.builds(entry.values(), "image"), cluster, image);
         }
 
-        /** Users with their passwords, and tokens. */
+        /** Lists username/password and secret text credentials. */
         @POST
         public ListBoxModel doFillCredentialsIdItems(@QueryParameter String credentialsId) {
             return ConfigForms.credentials(
@@ -175,13 +161,12 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
                     ConfigForms.kinds(StandardUsernamePasswordCredentials.class, StringCredentials.class));
         }
 
-        /** Whether there are such credentials. */
+        /** Checks that the credentials exist. */
         @POST
         public FormValidation doCheckCredentialsId(@QueryParameter String value) {
             return ConfigForms.checkCredentials(value, List::of);
         }
 
-        /** Whether it is a platform. */
         @POST
         public FormValidation doCheckPlatform(@QueryParameter String value) {
             BuildsEntry entry = new BuildsEntry(null);
@@ -189,7 +174,6 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
             return ConfigForms.check(() -> FieldChecks.builds(entry.values(), "platform"));
         }
 
-        /** Whether it is a quantity. */
         @POST
         public FormValidation doCheckCpu(@QueryParameter String value) {
             BuildsEntry entry = new BuildsEntry(null);
@@ -197,7 +181,6 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
             return ConfigForms.check(() -> FieldChecks.builds(entry.values(), "cpu"));
         }
 
-        /** Whether it is a quantity. */
         @POST
         public FormValidation doCheckMemory(@QueryParameter String value) {
             BuildsEntry entry = new BuildsEntry(null);
@@ -205,7 +188,6 @@ public final class BuildsEntry implements Describable<BuildsEntry> {
             return ConfigForms.check(() -> FieldChecks.builds(entry.values(), "memory"));
         }
 
-        /** Whether it is a time. */
         @POST
         public FormValidation doCheckTimeout(@QueryParameter String value) {
             BuildsEntry entry = new BuildsEntry(null);

@@ -9,9 +9,9 @@ import java.util.Base64;
 import java.util.Collections;
 
 /**
- * A client certificate with its key, as PEM texts.
+ * A client certificate and its key, in PEM format.
  *
- * @param certificate the whole chain, the client's own first
+ * @param certificate the whole chain, starting with the client's certificate
  * @param key PKCS #8, without passphrase
  */
 record ClientCertificate(String certificate, String key) {
@@ -19,9 +19,9 @@ record ClientCertificate(String certificate, String key) {
             Base64.getMimeEncoder(64, System.lineSeparator().getBytes(StandardCharsets.US_ASCII));
 
     /**
-     * The first one that a key store holds.
+     * The first certificate with a key in a key store.
      *
-     * @throws IllegalStateException if there is none, or it cannot be read; the message holds no secret
+     * @throws IllegalStateException if there is none, or it cannot be read; the message contains no secret
      */
     static ClientCertificate of(KeyStore store, char[] password) {
         try {

@@ -23,8 +23,8 @@ import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.verb.POST;
 
 /**
- * A cluster as typed on the system page, valid or not. Not a record, because Jenkins cannot read records from its
- * files. Texts that are not set are null, also in files of older versions.
+ * A cluster as entered on the system page, possibly invalid. Not a record, because Jenkins cannot deserialize records.
+ * Unset strings are null, also in the files of older versions.
  */
 public final class ClusterEntry implements Describable<ClusterEntry> {
     private static final String LIST = "clusters";
@@ -39,17 +39,12 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
     private String credentialsId;
     private boolean inCluster;
 
-    /**
-     * A cluster with only a name.
-     *
-     * @param name as releases call it
-     */
+    /** @param name the name by which releases refer to the cluster */
     @DataBoundConstructor
     public ClusterEntry(String name) {
         this.name = FormTexts.orNull(name);
     }
 
-    /** As releases call it. */
     public @CheckForNull String getName() {
         return name;
     }
@@ -59,68 +54,63 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
         return idc;
     }
 
-    /** Sets the data centre. */
     @DataBoundSetter
     public void setIdc(String idc) {
         this.idc = FormTexts.orNull(idc);
     }
 
-    /** Labels to select it by: {@code key=value, key=value}. */
+    /** The labels for selecting the cluster: {@code key=value, key=value}. */
     public @CheckForNull String getLabels() {
         return labels;
     }
 
-    /** Sets the labels to select it by. */
     @DataBoundSetter
     public void setLabels(String labels) {
         this.labels = FormTexts.orNull(labels);
     }
 
-    /** Where releases are allowed; empty: everywhere. */
+    /** The namespaces in which releases are allowed; if empty, all namespaces. */
     public List<String> getNamespaces() {
         return FormTexts.present(namespaces);
     }
 
-    /** Sets where releases are allowed; each text may name several with commas between them. */
+    /** Sets the allowed namespaces. Each string may list several, separated by commas. */
     @DataBoundSetter
     public void setNamespaces(List<String> namespaces) {
         List<String> words = FormTexts.words(namespaces);
         this.namespaces = words.isEmpty() ? null : new ArrayList<>(words);
     }
 
-    /** As {@link #getNamespaces}, for the form. */
+    /** The namespaces as one string, for the form. */
     public String getNamespacesText() {
         return String.join(", ", getNamespaces());
     }
 
-    /** The context of the kubeconfig file; null: it is reached in another way. */
+    /** The kubeconfig context; null if the cluster is reached in another way. */
     public @CheckForNull String getContext() {
         return context;
     }
 
-    /** Sets the context of the kubeconfig file. */
     @DataBoundSetter
     public void setContext(String context) {
         this.context = FormTexts.orNull(context);
     }
 
-    /** The address of the API server. */
+    /** The URL of the API server. */
     public @CheckForNull String getServer() {
         return server;
     }
 
-    /** Sets the address of the API server. */
     @DataBoundSetter
     public void setServer(String server) {
         this.server = FormTexts.address(server);
     }
 
-    /** What the server's certificate is checked against, in PEM form. */
+    /** The CA certificate for verifying the server, in PEM format. */
     public @CheckForNull String getCaCertificate() {
         return caCertificate;
     }
 
-    /** Sets what the server's certificate is checked against. */
     @DataBoundSetter
     public void setCaCertificate(String caCertificate) {
         this.caCertificate = FormTexts.orNull(caCertificate);
@@ -131,24 +121,22 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
         return credentialsId;
     }
 
-    /** Sets the id of a kubeconfig file, a token or a client certificate. */
     @DataBoundSetter
     public void setCredentialsId(String credentialsId) {
         this.credentialsId = FormTexts.orNull(credentialsId);
     }
 
-    /** Whether it is the cluster that Jenkins itself runs in, reached with the service account of its pod. */
+    /** Whether this is the cluster that Jenkins runs in, reached with the service account of Jenkins' pod. */
     public boolean isInCluster() {
         return inCluster;
     }
 
-    /** Sets whether it is the cluster that Jenkins itself runs in. */
     @DataBoundSetter
     public void setInCluster(boolean inCluster) {
         this.inCluster = inCluster;
     }
 
-    /** As {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader#of} takes it. */
+    /** The values in the format that {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader#of} accepts. */
     Map<String, Object> values() {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("name", name);
@@ -163,7 +151,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
         return values;
     }
 
-    /** Its form: what it offers and checks. */
+    /** Fills and validates the form. */
     @Extension
     public static class DescriptorImpl extends Descriptor<ClusterEntry> {
         private static final List<Class<? extends StandardCredentials>> KINDS =
@@ -174,20 +162,19 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
             return Language.current().say("page.cluster", "Cluster");
         }
 
-        /** Kubeconfig files, tokens and client certificates. */
+        /** Lists kubeconfig files, tokens and client certificates. */
         @POST
         public ListBoxModel doFillCredentialsIdItems(@QueryParameter String credentialsId) {
             return ConfigForms.credentials(credentialsId, KINDS);
         }
 
-        /** Checks the name; whether it is unique is checked when everything is saved. */
+        /** Checks the name. Uniqueness is checked when the configuration is saved. */
         @POST
         public FormValidation doCheckName(
                 @QueryParameter String name, @QueryParameter String context, @QueryParameter String server) {
             return ConfigForms.checkBegun(() -> problems(new ClusterEntry(name), "name"), name, context, server);
         }
 
-        /** Whether these are labels. */
         @POST
         public FormValidation doCheckLabels(@QueryParameter String value) {
             ClusterEntry entry = new ClusterEntry(null);
@@ -195,7 +182,6 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
             return ConfigForms.check(() -> problems(entry, "labels"));
         }
 
-        /** Whether these are names of namespaces. */
         @POST
         public FormValidation doCheckNamespaces(@QueryParameter String value) {
             ClusterEntry entry = new ClusterEntry(null);
@@ -203,14 +189,14 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
             return ConfigForms.check(() -> problems(entry, "namespaces"));
         }
 
-        /** Whether it is an address, and the only way to reach the cluster. */
+        /** Checks that the URL is valid, and that no other way to reach the cluster is set. */
         @POST
         public FormValidation doCheckServer(
                 @QueryParameter String server, @QueryParameter String context, @QueryParameter boolean inCluster) {
             return ConfigForms.check(() -> problems(reached(context, server, null, inCluster), "server"));
         }
 
-        /** Whether it is a certificate, and has a server to be used for. */
+        /** Checks that the certificate is valid, and that a server is set. */
         @POST
         public FormValidation doCheckCaCertificate(
                 @QueryParameter String caCertificate,
@@ -239,7 +225,7 @@ public final class ClusterEntry implements Describable<ClusterEntry> {
         }
 
         /**
-         * Tests whether the cluster answers and grants the rights that releases need. Waits only for a limited time.
+         * Tests whether the cluster is reachable and grants the permissions that releases need. The test has a timeout.
          */
         @POST
         public FormValidation doTestConnection(StaplerRequest2 request) {

@@ -19,8 +19,8 @@ import org.jenkinsci.plugins.plaincredentials.FileCredentials;
 import org.jenkinsci.plugins.plaincredentials.StringCredentials;
 
 /**
- * Supplies logins for clusters from Jenkins' present credentials. Problems are an {@link IllegalStateException} with
- * one sentence and without secrets.
+ * Supplies cluster credentials from Jenkins' current credential store. Errors are thrown as an
+ * {@link IllegalStateException} with a one-sentence message that contains no secrets.
  */
 final class ClusterLogins {
     private static final String CHOOSE = "; choose others on the system page, under Grey Release";
@@ -32,12 +32,12 @@ final class ClusterLogins {
         this.kept = kept;
     }
 
-    /** With the credentials that Jenkins itself may use, those of the scope System among them. */
+    /** Uses the credentials that are available to Jenkins itself, including those with System scope. */
     static ClusterLogins ofJenkins() {
         return new ClusterLogins(ClusterLogins::find);
     }
 
-    /** The credentials of this id that Jenkins itself may use. */
+    /** Finds credentials that are available to Jenkins itself. */
     static Optional<StandardCredentials> find(String id) {
         try (ACLContext system = ACL.as2(ACL.SYSTEM2)) {
             return Optional.ofNullable(CredentialsProvider.findCredentialByIdInItemGroup(
@@ -45,7 +45,7 @@ final class ClusterLogins {
         }
     }
 
-    /** The present login for a cluster. May block: credentials may be stored outside of Jenkins. */
+    /** The current credentials for a cluster. May block, because credentials may be stored outside Jenkins. */
     ClusterLogin of(ClusterSpec cluster) {
         Access access = cluster.access().orElseThrow(() -> new IllegalStateException("nothing says how it is reached"));
         if (access instanceof Access.Kubeconfig config) {

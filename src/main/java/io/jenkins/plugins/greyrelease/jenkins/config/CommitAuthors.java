@@ -14,9 +14,8 @@ import org.kohsuke.stapler.QueryParameter;
 import org.kohsuke.stapler.verb.POST;
 
 /**
- * The mapping from authors of commits to users, on Jenkins' system page and under
- * {@code unclassified: greyReleaseAuthors:} of Configuration as Code. Wrong entries are ignored, and the page reports
- * them.
+ * The mapping from commit authors to users, on Jenkins' system page and under {@code unclassified: greyReleaseAuthors:}
+ * in Configuration as Code. Invalid entries are ignored, and the page reports them.
  */
 @Extension(ordinal = -1) // below the main section on the system page
 @Symbol("greyReleaseAuthors")
@@ -33,12 +32,12 @@ public class CommitAuthors extends GlobalConfiguration implements PersistentDesc
         return Language.current().say("page.authors-of-commits", "Grey Release: authors of commits");
     }
 
-    /** The text as typed; null: none. */
+    /** The text as entered; null if it is empty. */
     public @CheckForNull String getNames() {
         return names;
     }
 
-    /** Sets all of them; see {@link AuthorNames}. */
+    /** Replaces all entries; see {@link AuthorNames}. */
     @DataBoundSetter
     public void setNames(String names) {
         this.names = FormTexts.orNull(names);
@@ -50,7 +49,6 @@ public class CommitAuthors extends GlobalConfiguration implements PersistentDesc
         return AuthorNames.of(names, new Problems());
     }
 
-    /** Checks the entries. */
     @POST
     public FormValidation doCheckNames(@QueryParameter String value) {
         return ConfigForms.check(() -> {

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import jenkins.model.Jenkins;
 
-/** Shared code of the system page's forms: permissions, and how results are shown. */
+/** Shared code of the system page's forms: permission checks and the presentation of results. */
 final class ConfigForms {
     private static final int PATIENCE_SECONDS = 20;
 
@@ -42,9 +42,9 @@ final class ConfigForms {
     }
 
     /**
-     * As {@link #check} for a field that must not be empty: a new entry, where nothing is typed yet, has no problem.
+     * Like {@link #check}, for a required field. A new entry that is still empty shows no error.
      *
-     * @param typed the fields of the entry that people type first
+     * @param typed the fields of the entry that users fill in first
      */
     static FormValidation checkBegun(Supplier<List<String>> problems, String... typed) {
         return Arrays.stream(typed).allMatch(each -> FormTexts.orNull(each) == null)
@@ -57,12 +57,12 @@ final class ConfigForms {
         return problems.isEmpty() ? FormValidation.ok() : FormValidation.error(String.join("; ", problems));
     }
 
-    /** As {@link #check}, and whether Jenkins has such credentials. */
+    /** Like {@link #check}, but also checks that the credentials exist. */
     static FormValidation checkCredentials(String id, Supplier<List<String>> problems) {
         return check(() -> credentialsProblems(id, problems.get()));
     }
 
-    /** These problems; if there are none, whether Jenkins has such credentials. */
+    /** Returns the given problems, or if there are none, an error if the credentials do not exist. */
     static List<String> credentialsProblems(String id, List<String> found) {
         return !found.isEmpty()
                         || FormTexts.orNull(id) == null
@@ -79,14 +79,14 @@ final class ConfigForms {
                         check.good() ? FormValidation.ok(check.words()) : FormValidation.warning(check.words())));
     }
 
-    /** Tests the registry in the form; waits likewise. */
+    /** Tests the registry in the form, with the same timeout. */
     static FormValidation tried(RegistryEntry entry) {
         return tried("registries", entry.values(), fleet -> GreyReleaseConfiguration.get()
                 .check(fleet.registries().get(0))
                 .thenApply(FormValidation::ok));
     }
 
-    /** Sends a test notification to the destination in the form; waits likewise. */
+    /** Sends a test notification to the destination in the form, with the same timeout. */
     static FormValidation tried(NotifyEntry entry) {
         return tried("notify", entry.values(), fleet -> GreyReleaseConfiguration.get()
                 .check(fleet.notifications().get(0))
@@ -111,8 +111,8 @@ final class ConfigForms {
     }
 
     /**
-     * As {@link #unknownClusters(String)}, for people who configure a job: does not name clusters that the job may not
-     * use.
+     * Like {@link #unknownClusters(String)}, for users who configure a job. It does not reveal clusters that the job
+     * may not use.
      */
     static List<String> unknownClusters(Item job, String namespace, String text) {
         List<String> wanted = FormTexts.words(text);
@@ -139,7 +139,7 @@ final class ConfigForms {
         return problems.found();
     }
 
-    /** The places whose registry is not in the fleet. */
+    /** An error for each entry whose registry is not in the fleet. */
     static List<String> unknownRegistries(String text) {
         List<String> names = GreyReleaseConfiguration.get().spec().registries().stream()
                 .map(RegistrySpec::name)
@@ -151,8 +151,8 @@ final class ConfigForms {
     }
 
     /**
-     * The credentials of these types that Jenkins itself can use; without the permission to configure, only the current
-     * one.
+     * The credentials of these types that are available to Jenkins itself. Non-administrators see only the current
+     * value.
      */
     static ListBoxModel credentials(String current, List<Class<? extends StandardCredentials>> kinds) {
         StandardListBoxModel items = new StandardListBoxModel();
@@ -166,7 +166,7 @@ final class ConfigForms {
         return items;
     }
 
-    /** The extensions to choose from, and the current one also if it is gone. */
+    /** The extensions to choose from, including the current value even if that extension no longer exists. */
     static ListBoxModel names(List<? extends NamedExtension> all, String current) {
         ListBoxModel items = new ListBoxModel();
         Stream.concat(all.stream().map(NamedExtension::name), Stream.ofNullable(FormTexts.orNull(current)))

@@ -5,7 +5,10 @@ import hudson.model.AdministrativeMonitor;
 import io.jenkins.plugins.greyrelease.jenkins.reader.Language;
 import java.util.List;
 
-/** Shows administrators what is wrong in the configuration; everything else works without the wrong entries. */
+/**
+ * Shows configuration errors to administrators. Invalid entries are ignored, and the rest of the configuration keeps
+ * working.
+ */
 @Extension
 public class ConfigurationMonitor extends AdministrativeMonitor {
 

@@ -14,19 +14,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * The connection test of a cluster for the form; the same test as {@code grey doctor}.
- *
- * @param checkup the result
- */
+/** The form's connection test for a cluster; the same test as {@code grey doctor}. */
 record ConnectionCheck(ClusterCheck checkup) {
     private static final int SHOWN = 5;
 
     /**
      * Tests a cluster over a separate connection, which is closed afterwards.
      *
-     * @return fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException} if it does not answer or refuses
-     *     the login; at the latest when its calls time out
+     * @return fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException} if the cluster is unreachable or
+     *     rejects the credentials, at the latest when the requests time out
      */
     static CompletableFuture<ConnectionCheck> of(
             ClusterSpec spec, Function<ClusterSpec, ClusterLogin> logins, Scheduler scheduler) {

@@ -5,7 +5,7 @@ import io.jenkins.plugins.greyrelease.plan.BadArgumentsException;
 import java.util.List;
 import java.util.Map;
 
-/** Checks a single field of a form by the same rules as when everything is saved. */
+/** Checks a single form field with the rules that apply when the configuration is saved. */
 final class FieldChecks {
     private FieldChecks() {}
 
@@ -13,18 +13,18 @@ final class FieldChecks {
      * The problems of one key of a cluster or registry; does not check that its name is unique.
      *
      * @param list {@code clusters} or {@code registries}
-     * @param values of the entry, as {@link FleetReader#of} takes them
-     * @return sentences without their path
+     * @param values the entry's values, in the format that {@link FleetReader#of} accepts
+     * @return the messages without their path prefix
      */
     static List<String> entry(String list, Map<String, Object> values, String key) {
         return under(list + "[0]." + key + ": ", Map.of(list, List.of(values)));
     }
 
     /**
-     * The problems of one key of a server.
+     * The problems of one key of an external service.
      *
-     * @param values of the entry, as {@link FleetReader#of} takes them
-     * @return sentences without their path
+     * @param values the entry's values, in the format that {@link FleetReader#of} accepts
+     * @return the messages without their path prefix
      */
     static List<String> service(Map<String, Object> values, String key) {
         return under("jira." + key + ": ", Map.of("jira", values));
@@ -33,8 +33,8 @@ final class FieldChecks {
     /**
      * The problems of one key of the build settings; does not check that the cluster exists.
      *
-     * @param values of the entry, as {@link FleetReader#of} takes them
-     * @return sentences without their path
+     * @param values the entry's values, in the format that {@link FleetReader#of} accepts
+     * @return the messages without their path prefix
      */
     static List<String> builds(Map<String, Object> values, String key) {
         return under("builds." + key + ": ", Map.of("builds", values));

@@ -11,7 +11,8 @@ import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
 /**
- * The whole fleet as typed on the system page, valid or not. What is not set is null, also in files of older versions.
+ * The whole fleet as entered on the system page, possibly invalid. Unset values are null, also in the files of older
+ * versions.
  */
 public final class FleetEntries {
     private List<ClusterEntry> clusters;
@@ -26,13 +27,12 @@ public final class FleetEntries {
     private List<NotifyEntry> notify;
     private boolean onlyRestrictedFolders;
 
-    /** Without entries. */
     @DataBoundConstructor
     public FleetEntries() {
-        // the form calls setters
+        // The form calls the setters.
     }
 
-    /** A copy. */
+    /** A shallow copy. */
     FleetEntries copy() {
         FleetEntries copy = new FleetEntries();
         copy.clusters = clusters;
@@ -54,7 +54,6 @@ public final class FleetEntries {
         return FormTexts.present(clusters);
     }
 
-    /** Sets the clusters. */
     @DataBoundSetter
     public void setClusters(List<ClusterEntry> clusters) {
         this.clusters = clusters == null ? null : new ArrayList<>(FormTexts.present(clusters));
@@ -65,84 +64,76 @@ public final class FleetEntries {
         return FormTexts.present(registries);
     }
 
-    /** Sets the registries. */
     @DataBoundSetter
     public void setRegistries(List<RegistryEntry> registries) {
         this.registries = registries == null ? null : new ArrayList<>(FormTexts.present(registries));
     }
 
-    /** The ticket system; null: none. */
+    /** The Jira server; null if none is configured. */
     public @CheckForNull ServiceEntry getJira() {
         return jira;
     }
 
-    /** Sets the ticket system. */
     @DataBoundSetter
     public void setJira(ServiceEntry jira) {
         this.jira = jira;
     }
 
-    /** The quality server; null: none. */
+    /** The SonarQube server; null if none is configured. */
     public @CheckForNull ServiceEntry getSonarqube() {
         return sonarqube;
     }
 
-    /** Sets the quality server. */
     @DataBoundSetter
     public void setSonarqube(ServiceEntry sonarqube) {
         this.sonarqube = sonarqube;
     }
 
-    /** Who is told which commits run where; null: none. */
+    /** The GitLab server that releases are reported to; null if none is configured. */
     public @CheckForNull ServiceEntry getGitlab() {
         return gitlab;
     }
 
-    /** Sets who is told which commits run where. */
     @DataBoundSetter
     public void setGitlab(ServiceEntry gitlab) {
         this.gitlab = gitlab;
     }
 
-    /** Who has the metrics of pods; null: nobody. */
+    /** The Prometheus server with the pods' metrics; null if none is configured. */
     public @CheckForNull ServiceEntry getPrometheus() {
         return prometheus;
     }
 
-    /** Sets who has the metrics of pods. */
     @DataBoundSetter
     public void setPrometheus(ServiceEntry prometheus) {
         this.prometheus = prometheus;
     }
 
-    /** Who knows about machines; null: nobody. */
+    /** The inventory of machines; null if none is configured. */
     public @CheckForNull ServiceEntry getCmdb() {
         return cmdb;
     }
 
-    /** Sets who knows about machines. */
     @DataBoundSetter
     public void setCmdb(ServiceEntry cmdb) {
         this.cmdb = cmdb;
     }
 
-    /** Other servers that have metrics, in order. */
+    /** Additional metrics servers, in order. */
     public List<MetricsEntry> getMetrics() {
         return FormTexts.present(metrics);
     }
 
-    /** Sets other servers that have metrics. */
     @DataBoundSetter
     public void setMetrics(List<MetricsEntry> metrics) {
         this.metrics = metrics == null ? null : new ArrayList<>(FormTexts.present(metrics));
     }
 
-    /** Where Dockerfiles are built; null: nowhere. */
+    /** The settings for Dockerfile builds; null if they are not configured. */
     public @CheckForNull BuildsEntry getBuilds() {
         return builds;
     }
 
-    /** Sets where Dockerfiles are built. */
     @DataBoundSetter
     public void setBuilds(BuildsEntry builds) {
         this.builds = builds;
@@ -153,18 +144,16 @@ public final class FleetEntries {
         return FormTexts.present(notify);
     }
 
-    /** Sets the destinations of notifications. */
     @DataBoundSetter
     public void setNotify(List<NotifyEntry> notify) {
         this.notify = notify == null ? null : new ArrayList<>(FormTexts.present(notify));
     }
 
-    /** Whether a job may release only if a folder above it says where to. */
+    /** Whether a job may release only if one of its parent folders has a restriction that allows the target. */
     public boolean isOnlyRestrictedFolders() {
         return onlyRestrictedFolders;
     }
 
-    /** Sets whether a job may release only if a folder above it says where to. */
     @DataBoundSetter
     public void setOnlyRestrictedFolders(boolean onlyRestrictedFolders) {
         this.onlyRestrictedFolders = onlyRestrictedFolders;
@@ -188,7 +177,7 @@ public final class FleetEntries {
         return FleetReader.kept(values);
     }
 
-    /** Null for an entry without values, so that {@code builds: {}} removes the present one. */
+    /** Returns null for an entry without values, so that {@code builds: {}} removes the existing entry. */
     private static @CheckForNull Map<String, Object> said(Map<String, Object> entry) {
         return entry.values().stream()
                         .allMatch(text -> text == null || text.toString().isBlank())

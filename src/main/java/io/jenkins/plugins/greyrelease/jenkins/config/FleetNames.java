@@ -10,18 +10,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import jenkins.model.Jenkins;
 
-/** Names that forms offer: the configured clusters and namespaces, but none that a job may not use. */
+/** The cluster and namespace names that forms suggest. Names that a job may not use are omitted. */
 final class FleetNames {
-    /** The fields for which there are names. */
+    /** The fields that have suggestions. */
     static final Set<String> FIELDS = Set.of("cluster", "clusters", "without", "namespace", "namespaces");
 
     private FleetNames() {}
 
     /**
-     * The names for a field.
+     * The suggestions for a field.
      *
-     * @param field one of {@link #FIELDS}; there are no names for any other, or for null
-     * @param job that is configured; null: none, then only administrators see names
+     * @param field one of {@link #FIELDS}; any other value, or null, has no suggestions
+     * @param job the job being configured; if null, only administrators get suggestions
      */
     static List<String> of(String field, @CheckForNull Item job) {
         if (field == null) {
@@ -47,7 +47,7 @@ final class FleetNames {
                 .toList();
     }
 
-    /** Their names, and their data centres if there are several. */
+    /** The names of the clusters, and their data centres if there are several. */
     private static List<String> withCentres(List<ClusterSpec> clusters) {
         List<String> centres = clusters.stream()
                 .map(ClusterSpec::idc)
@@ -74,7 +74,7 @@ final class FleetNames {
                                 .isEmpty());
     }
 
-    /** The namespaces that clusters name; {@code default} where one names none. */
+    /** The namespaces that the clusters list, with {@code default} for a cluster that lists none. */
     private static Set<String> named(List<ClusterSpec> clusters) {
         return clusters.stream()
                 .flatMap(cluster ->

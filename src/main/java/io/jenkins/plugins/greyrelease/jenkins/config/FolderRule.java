@@ -3,10 +3,10 @@ package io.jenkins.plugins.greyrelease.jenkins.config;
 import java.util.List;
 
 /**
- * The rule of one folder above a job.
+ * The rule of one of a job's parent folders.
  *
- * @param folder its full name
- * @param says its restriction; an empty one if it has none
+ * @param folder the full name of the folder
+ * @param says the folder's restriction; an empty restriction if it has none
  */
 record FolderRule(String folder, Standing standing, Restricted says) {
     private static final String SEEN = "; until an administrator looks at it under Manage Jenkins, nothing is allowed";
@@ -14,11 +14,11 @@ record FolderRule(String folder, Standing standing, Restricted says) {
     /** Whether an administrator has approved a restriction. */
     enum Standing {
         APPROVED,
-        /** It is older than approvals, and from a time when the cluster that builds Dockerfiles was not checked. */
+        /** The restriction predates approvals, and the check of the cluster that builds Dockerfiles. */
         EARLIER,
-        /** Somebody who is not an administrator has written or moved it. */
+        /** A non-administrator has written or moved the restriction. */
         WAITING,
-        /** Somebody who is not an administrator has removed it. */
+        /** A non-administrator has removed the restriction. */
         GONE;
 
         boolean counts() {
@@ -26,7 +26,7 @@ record FolderRule(String folder, Standing standing, Restricted says) {
         }
     }
 
-    /** Why nothing at all is allowed; empty: something may be. */
+    /** The reason why this rule blocks everything; empty if the restriction is in effect. */
     List<String> objection() {
         return switch (standing) {
             case APPROVED, EARLIER -> List.of();

@@ -22,7 +22,7 @@ import org.jvnet.hudson.test.junit.jupiter.WithJenkins;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
 
-/** Whom a real Jenkins takes people for. */
+/** Tests how approvers are identified in a real Jenkins. */
 @WithJenkins
 class PeopleTest {
     private JenkinsRule jenkins;

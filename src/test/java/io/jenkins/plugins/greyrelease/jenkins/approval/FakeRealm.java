@@ -8,19 +8,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A Jenkins with the users of a test; ids are the same in any case. */
+/** A fake realm with the users of a test. Ids are case-insensitive. */
 final class FakeRealm implements Realm {
     private final Map<String, List<String>> addresses = new TreeMap<>();
     private final Set<String> vouched = new TreeSet<>();
     private final Map<String, String> found = new TreeMap<>();
 
-    /** Somebody who logs in. */
+    /** Adds a user who has logged in. */
     FakeRealm has(String id, String... mail) {
         vouched.add(id);
         return hasRecordOf(id, mail);
     }
 
-    /** Somebody whom only a commit has made. */
+    /** Adds a user record that was created only by a commit. */
     FakeRealm hasRecordOf(String id, String... mail) {
         addresses.put(id, List.of(mail));
         return this;
@@ -38,7 +38,7 @@ final class FakeRealm implements Realm {
         return vouched.contains(id);
     }
 
-    /** Whom the realm finds by this address. */
+    /** Adds a user whom the realm finds by this email address. */
     FakeRealm finds(String address, String id) {
         found.put(address, id);
         return has(id);
