@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The combined rules of all folders above a job: each of them can only narrow what the others allow.
+ * The combined rules of all folders above a job. Each folder can only narrow what the others allow.
  *
- * @param job its full name
- * @param inFolders whether only folders are above it, so that {@code rules} are complete
- * @param rules of the folders that have one, the innermost first
+ * @param job the job's full name
+ * @param inFolders whether all of the job's ancestors are folders, so that {@code rules} is complete
+ * @param rules the rules of the restricted folders, innermost first
  */
 record FolderRules(String job, boolean inFolders, List<FolderRule> rules) {
     FolderRules {
@@ -19,18 +19,19 @@ record FolderRules(String job, boolean inFolders, List<FolderRule> rules) {
     }
 
     /**
-     * Settings for all folders of a Jenkins.
+     * Global settings that apply to all folders.
      *
-     * @param onlyRestricted whether jobs without a restriction above them may do nothing
-     * @param registriesNamed whether a restriction anywhere names registries: from then on they are closed to
-     *     restricted jobs for which none does
+     * @param onlyRestricted whether jobs outside restricted folders are denied everything
+     * @param registriesNamed whether any restriction lists registries; if so, a restricted job may push only if one of
+     *     its own folders lists registries
      */
     record Policy(boolean onlyRestricted, boolean registriesNamed) {}
 
     /**
-     * What a job wants to use, as in {@link io.jenkins.plugins.greyrelease.step.TaskRunner.Rules}.
+     * The resources that a job requests, as in {@link io.jenkins.plugins.greyrelease.step.TaskRunner.Rules}.
      *
-     * @param pushes if clusters are given too, they are the ones that build these images, as the fleet configures it
+     * @param pushes the repositories to push to; if clusters are given too, they are the fleet's configured build
+     *     clusters
      */
     record Wish(String namespace, List<ClusterSpec> clusters, List<String> pushes) {
         private boolean usualPlace() {
@@ -38,7 +39,7 @@ record FolderRules(String job, boolean inFolders, List<FolderRule> rules) {
         }
     }
 
-    /** Every reason why the job may not do that, each with the folder and what it allows; none: it may. */
+    /** Returns every reason to deny the request, each naming the folder and what it allows. Empty if it is allowed. */
     List<String> problems(Wish wish, Policy policy) {
         if (!inFolders) {
             return List.of(
@@ -77,7 +78,7 @@ record FolderRules(String job, boolean inFolders, List<FolderRule> rules) {
                 .toList();
     }
 
-    /** Whether pushes are allowed only because no restriction names registries yet. */
+    /** Whether pushes are allowed only because no restriction lists registries yet. */
     boolean untold(Wish wish, Policy policy) {
         return !wish.pushes().isEmpty()
                 && !policy.registriesNamed()
@@ -85,7 +86,7 @@ record FolderRules(String job, boolean inFolders, List<FolderRule> rules) {
                 && rules.stream().noneMatch(FolderRule::namesRegistries);
     }
 
-    /** {@code folder 'shop/web' or 'shop'}. */
+    /** Formats the folder names, for example {@code folder 'shop/web' or 'shop'}. */
     String folders() {
         return "folder "
                 + String.join(
@@ -94,9 +95,9 @@ record FolderRules(String job, boolean inFolders, List<FolderRule> rules) {
     }
 
     /**
-     * Whether a person's vote counts for jobs here, whatever an approval says.
+     * Whether the folders allow a user to vote, regardless of the approvers that an approval lists.
      *
-     * @param isOrBelongsTo whether the person is this user or in this group
+     * @param isOrBelongsTo tests whether the voter is the given user or a member of the given group
      */
     boolean admits(Predicate<String> isOrBelongsTo) {
         return inFolders

@@ -17,8 +17,9 @@ public class FolderWatch extends ItemListener {
     }
 
     /**
-     * Jenkins does not call {@link #onLoaded} for a plugin that is installed without a restart. The first restriction
-     * that a user writes would then count as one from before the installation, and need no approval.
+     * Jenkins does not call {@link #onLoaded} for a plugin that is installed without a restart. Without this
+     * initializer, the first restriction that a user writes would be treated as predating the installation and need no
+     * approval.
      */
     @Initializer(after = InitMilestone.JOB_CONFIG_ADAPTED)
     public static void installedWithoutRestart() {

@@ -22,13 +22,12 @@ public final class FoldersAbove {
     private FoldersAbove() {}
 
     /**
-     * What the folders above a job forbid.
+     * Checks a job's request against the restrictions of its folders.
      *
-     * @param job that wants to release, or to push images
-     * @param namespace where the app lives
-     * @param clusters names of the clusters where the release goes
-     * @param pushes as {@link io.jenkins.plugins.greyrelease.step.TaskRunner.Rules} has them
-     * @return sentences that name the folder, what it forbids and what is allowed; none if the job may do it
+     * @param namespace the app's namespace
+     * @param clusters the names of the target clusters
+     * @param pushes the repositories to push to, as in {@link io.jenkins.plugins.greyrelease.step.TaskRunner.Rules}
+     * @return messages that name the folder, what it forbids and what it allows; empty if the request is allowed
      */
     public static List<String> problems(Item job, String namespace, Collection<String> clusters, List<String> pushes) {
         GreyReleaseConfiguration configuration = GreyReleaseConfiguration.get();
@@ -47,15 +46,15 @@ public final class FoldersAbove {
     }
 
     /**
-     * Whether a person's vote counts for a job, whatever an approval says.
+     * Whether the job's folders allow a user to vote, regardless of the approvers that an approval lists.
      *
-     * @param isOrBelongsTo whether the person is this user or in this group
+     * @param isOrBelongsTo tests whether the voter is the given user or a member of the given group
      */
     public static boolean admit(Item job, Predicate<String> isOrBelongsTo) {
         return rules(job).admits(isOrBelongsTo);
     }
 
-    /** The only people whose votes count for a job, a sentence for each folder that limits them. */
+    /** Returns one message for each folder that restricts who may vote for the job. */
     public static List<Message> approvers(Item job) {
         return rules(job).rules().stream()
                 .filter(rule -> !rule.says().approvers().isEmpty())
@@ -80,7 +79,7 @@ public final class FoldersAbove {
     }
 
     /**
-     * The clusters with these names. One that is no longer in the fleet has no labels, so only a rule with its name can
+     * Resolves cluster names. A cluster that is no longer in the fleet has no labels, so only a rule that names it can
      * allow it.
      */
     private static List<ClusterSpec> wanted(FleetSpec fleet, Collection<String> names) {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A parameter of a step as a field of a form: of the step itself, of a build step, or of a job's defaults. */
+/** A step parameter as a form field, in the form of a pipeline step, a build step or a job's defaults. */
 public final class FormField {
     private static final Pattern FURTHER_CASE = Pattern.compile("[;；]");
 
@@ -23,9 +23,9 @@ public final class FormField {
     }
 
     /**
-     * Some fields of a step, in its order.
+     * Returns a step's basic or advanced fields, in declaration order.
      *
-     * @param first whether those that most people set, or all others
+     * @param first true for the commonly set fields, false for all others
      */
     public static List<FormField> of(StepSpec spec, boolean first) {
         return spec.parameters().stream()
@@ -34,7 +34,6 @@ public final class FormField {
                 .toList();
     }
 
-    /** One field of a step. */
     static FormField of(StepSpec spec, String name) {
         return spec.parameters().stream()
                 .filter(parameter -> parameter.name().equals(name))
@@ -43,7 +42,7 @@ public final class FormField {
                 .orElseThrow();
     }
 
-    /** As a Jenkinsfile has it. */
+    /** Returns the parameter's name in a Jenkinsfile. */
     public String getName() {
         return parameter.name();
     }
@@ -52,12 +51,15 @@ public final class FormField {
         return new StepTexts(spec, Language.current()).label(parameter);
     }
 
-    /** What counts if nothing is typed; or an example of what has to be typed. */
+    /** Returns the default value, or an example if the field has no default. */
     public String getPlaceholder() {
         return placeholder(Language.current());
     }
 
-    /** Of several cases the first: the box is narrow, and the help has all of them. */
+    /**
+     * If the default lists several cases, returns only the first. The text box is narrow, and the help shows all of
+     * them.
+     */
     String placeholder(Language language) {
         if (parameter.otherwise().isEmpty()) {
             return parameter.type() == Type.BATCHES
@@ -69,19 +71,20 @@ public final class FormField {
     }
 
     /**
-     * Whether the field is a check box. A check box cannot show "not given", so it only suits a default of false.
+     * Whether the field is a check box. A check box cannot show "not set", so it only suits a default of false.
      *
-     * @param value what the field has to show
+     * @param value the value to display
      */
     public boolean isBox(String value) {
         return parameter.type() == Type.BOOLEAN && parameter.otherwise().equals("false") && isOffered(value);
     }
 
     /**
-     * The entries of a drop-down list, the default first; empty for a text box. A job's configuration may have a value
-     * that no entry has, such as a variable. A text box keeps that value when the form is saved.
+     * Returns the entries of a drop-down list with the default first, or an empty list for a text box. A job's
+     * configuration may have a value that is not in the list, such as a variable. A text box preserves that value when
+     * the form is saved.
      *
-     * @param value what the field has to show
+     * @param value the value to display
      */
     public List<String> choices(String value) {
         return choices(value, Language.current());
@@ -106,12 +109,15 @@ public final class FormField {
         return value == null || value.isEmpty() || offered.contains(value);
     }
 
-    /** Whether there are names to pick. */
+    /** Whether the field has a name picker. */
     public boolean isPicked() {
         return FleetNames.FIELDS.contains(getPicker());
     }
 
-    /** Which names these are. Other steps than a failover mean registries or versions by 'from' and 'to'. */
+    /**
+     * Returns the kind of names that the picker offers. 'from' and 'to' are clusters only in a failover; in other steps
+     * they are registries or versions.
+     */
     public String getPicker() {
         boolean site =
                 spec.equals(ClusterFailoverArgs.SPEC) && Set.of("from", "to").contains(parameter.name());

@@ -7,22 +7,22 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 
-/** Normalizes texts that people type into forms. */
+/** Normalizes form input. */
 final class FormTexts {
     private FormTexts() {}
 
-    /** Without blanks around it; null if nothing is left. */
+    /** Strips surrounding whitespace. Returns null if the result is empty. */
     static @CheckForNull String orNull(@CheckForNull String text) {
         return text == null || text.isBlank() ? null : text.strip();
     }
 
-    /** As {@link #orNull}, but hides a password in an address, since wrong entries are stored and shown too. */
+    /** Like {@link #orNull}, but masks a password in a URL, because invalid entries are also stored and displayed. */
     static @CheckForNull String address(@CheckForNull String text) {
         String address = orNull(text);
         return address == null ? null : FleetReader.withoutSecrets(address);
     }
 
-    /** The words of a text, with commas or blanks between them. */
+    /** Splits a string at commas and whitespace. */
     static List<String> words(String text) {
         return text == null
                 ? List.of()
@@ -31,7 +31,7 @@ final class FormTexts {
                         .toList();
     }
 
-    /** Names that may have blanks in them, with commas between them. */
+    /** Splits a string at commas and newlines, so that names may contain spaces. */
     static List<String> names(String text) {
         return text == null
                 ? List.of()
@@ -41,12 +41,12 @@ final class FormTexts {
                         .toList();
     }
 
-    /** The list without nulls, which files written by hand and scripts may have. */
+    /** Removes nulls, which hand-written files and scripts can introduce. */
     static <T> List<T> present(Collection<T> all) {
         return all == null ? List.of() : all.stream().filter(Objects::nonNull).toList();
     }
 
-    /** The words of all texts; a form sends a list in one text. */
+    /** Splits every element at commas and whitespace, because a form submits a list as one string. */
     static List<String> words(Collection<String> texts) {
         return present(texts).stream().flatMap(text -> words(text).stream()).toList();
     }

@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds credentials that the fleet names but Jenkins does not have. Looks them up in the background, since credentials
- * may be stored outside of Jenkins: the result may be half a minute old.
+ * Finds credentials that the fleet references but Jenkins does not have. The lookup runs in the background because
+ * credentials may be stored outside Jenkins, so the result may be 30 seconds old.
  *
  * <p>Thread-safe.
  */
@@ -28,14 +28,14 @@ final class GoneCredentials {
     private boolean asking;
     private List<String> gone = List.of();
 
-    /** @param there whether credentials with this id exist; may block */
+    /** @param there tests whether credentials with the given ID exist; may block */
     GoneCredentials(Predicate<String> there, Executor blocking, Scheduler scheduler) {
         this.there = there;
         this.blocking = blocking;
         this.scheduler = scheduler;
     }
 
-    /** One sentence for each missing one, as far as known. Does not block. */
+    /** Returns one message for each credential that the last lookup found missing. Does not block. */
     synchronized List<String> of(FleetSpec fleet) {
         boolean fresh =
                 fleet.equals(asked) && scheduler.elapsed().minus(askedAt).compareTo(FRESH) < 0;

@@ -9,29 +9,29 @@ import org.jvnet.localizer.Localizable;
 import org.jvnet.localizer.ResourceBundleHolder;
 
 /**
- * The plugin's permissions on a job's releases. Each is implied by a Jenkins permission that allows the same in another
- * way. So nothing has to be granted before the plugin can be used, and nobody gets new rights through its installation.
+ * The plugin's permissions on a job's releases. Each is implied by a Jenkins permission that already allows the
+ * equivalent action. The plugin therefore works without extra grants, and installing it gives no user new privileges.
  */
 public final class GreyPermissions {
     /** The heading on the page where permissions are granted. */
     public static final PermissionGroup GROUP = new PermissionGroup(GreyPermissions.class, text("Title"));
 
-    /** See the state of a release: pods, batches, approvals. Implied by reading the job. */
+    /** View the state of a release: pods, batches and approvals. Implied by Job/Read. */
     public static final Permission VIEW = permission("View", Item.READ);
 
     /**
-     * See open questions of a release, and vote if an approval names no approvers. Implied by building the job, like
-     * answering an input.
+     * View a release's pending approvals, and vote if an approval lists no approvers. Implied by Job/Build, which also
+     * allows answering an input step.
      */
     public static final Permission APPROVE = permission("Approve", Item.BUILD);
 
     /**
-     * Pause, resume, go on with the next batch, promote, roll back and abort. Implied by configuring the job: people
-     * who may rewrite its pipeline could do all of this anyway.
+     * Pause, resume, continue with the next batch, promote, roll back and abort. Implied by Job/Configure, because a
+     * user who can edit the pipeline could do all of this anyway.
      */
     public static final Permission CONTROL = permission("Control", Item.CONFIGURE);
 
-    /** Start a run that runs commands in pods: {@code podExec}. Implied only by administering Jenkins. */
+    /** Start a run that executes commands in pods with {@code podExec}. Implied only by Overall/Administer. */
     public static final Permission EXEC = permission("Exec", Jenkins.ADMINISTER);
 
     private GreyPermissions() {}
@@ -44,7 +44,7 @@ public final class GreyPermissions {
         return new Localizable(ResourceBundleHolder.get(GreyPermissions.class), key);
     }
 
-    /** Registers the permissions: Jenkins lists only those of loaded classes. */
+    /** Registers the permissions. Jenkins lists only the permissions of loaded classes. */
     static void register() {
         // loading the class has registered them
     }

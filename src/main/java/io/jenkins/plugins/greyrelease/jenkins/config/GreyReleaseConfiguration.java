@@ -53,9 +53,9 @@ import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.verb.POST;
 
 /**
- * The fleet on Jenkins' system page and under {@code unclassified: greyRelease:} of Configuration as Code. Wrong
- * entries are not refused, since that would prevent Jenkins from starting or the page from being saved: they are
- * stored, {@link ConfigurationMonitor} shows them, and steps that need them fail.
+ * The fleet configuration, on the Jenkins system page and under {@code unclassified: greyRelease:} in Configuration as
+ * Code. Invalid entries are not rejected, because that would prevent Jenkins from starting or the page from being
+ * saved. They are stored, {@link ConfigurationMonitor} reports them, and steps that need them fail.
  *
  * <p>Thread-safe. Entries are replaced as a whole, never changed in place.
  */
@@ -63,7 +63,7 @@ import org.kohsuke.stapler.verb.POST;
 @Symbol("greyRelease")
 public class GreyReleaseConfiguration extends GlobalConfiguration implements PersistentDescriptor {
     private static final Logger LOGGER = Logger.getLogger(GreyReleaseConfiguration.class.getName());
-    /** Two are enough: tasks only start calls and pass results on. */
+    /** Two threads are enough, because tasks only start calls and forward results. */
     private static final int THREADS = 2;
 
     private final transient Scheduler scheduler = new LiveScheduler(
@@ -93,17 +93,16 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
                     .orElse(""),
             scheduler,
             e -> LOGGER.log(Level.WARNING, "Webhooks of SonarQube cannot be checked: {0}", e.getMessage()));
-    /** By the ids of the secrets. */
+    /** Keyed by credentials ID. */
     private final transient Map<String, RecentSecret> clickSecrets = new ConcurrentHashMap<>();
 
     private volatile FleetEntries entries;
 
-    /** Made by Jenkins, once. */
+    /** Jenkins creates the single instance. */
     public GreyReleaseConfiguration() {
         GreyPermissions.register();
     }
 
-    /** The instance of this Jenkins. */
     public static GreyReleaseConfiguration get() {
         return ExtensionList.lookupSingleton(GreyReleaseConfiguration.class);
     }
@@ -113,112 +112,99 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
         return "Grey Release";
     }
 
-    /** The clusters, in order. */
     public List<ClusterEntry> getClusters() {
         return entries().getClusters();
     }
 
-    /** Sets the clusters. */
     public void setClusters(List<ClusterEntry> clusters) {
         change(entries -> entries.setClusters(clusters));
     }
 
-    /** The registries, in order. */
     public List<RegistryEntry> getRegistries() {
         return entries().getRegistries();
     }
 
-    /** Sets the registries. */
     public void setRegistries(List<RegistryEntry> registries) {
         change(entries -> entries.setRegistries(registries));
     }
 
-    /** The ticket system; null: none. */
+    /** Returns the Jira server, or null if none is configured. */
     public @CheckForNull ServiceEntry getJira() {
         return entries().getJira();
     }
 
-    /** Sets the ticket system. */
     public void setJira(ServiceEntry jira) {
         change(entries -> entries.setJira(jira));
     }
 
-    /** The quality server; null: none. */
+    /** Returns the SonarQube server, or null if none is configured. */
     public @CheckForNull ServiceEntry getSonarqube() {
         return entries().getSonarqube();
     }
 
-    /** Sets the quality server. */
     public void setSonarqube(ServiceEntry sonarqube) {
         change(entries -> entries.setSonarqube(sonarqube));
     }
 
-    /** Who is told which commits run where; null: none. */
+    /** Returns the GitLab server to which deployed commits are reported, or null if none is configured. */
     public @CheckForNull ServiceEntry getGitlab() {
         return entries().getGitlab();
     }
 
-    /** Sets who is told which commits run where. */
     public void setGitlab(ServiceEntry gitlab) {
         change(entries -> entries.setGitlab(gitlab));
     }
 
-    /** Who has the metrics of pods; null: nobody. */
+    /** Returns the Prometheus server that has the pod metrics, or null if none is configured. */
     public @CheckForNull ServiceEntry getPrometheus() {
         return entries().getPrometheus();
     }
 
-    /** Sets who has the metrics of pods. */
     public void setPrometheus(ServiceEntry prometheus) {
         change(entries -> entries.setPrometheus(prometheus));
     }
 
-    /** Who knows in which racks machines are, and the like; null: nobody. */
+    /** Returns the CMDB, which has machine data such as racks, or null if none is configured. */
     public @CheckForNull ServiceEntry getCmdb() {
         return entries().getCmdb();
     }
 
-    /** Sets who knows in which racks machines are, and the like. */
     public void setCmdb(ServiceEntry cmdb) {
         change(entries -> entries.setCmdb(cmdb));
     }
 
-    /** Other servers that have metrics, in order. */
+    /** Returns the additional metric sources, in order. */
     public List<MetricsEntry> getMetrics() {
         return entries().getMetrics();
     }
 
-    /** Sets other servers that have metrics. */
     public void setMetrics(List<MetricsEntry> metrics) {
         change(entries -> entries.setMetrics(metrics));
     }
 
-    /** Where Dockerfiles are built; null: nowhere. */
+    /** Returns the settings for Dockerfile builds, or null if none are configured. */
     public @CheckForNull BuildsEntry getBuilds() {
         return entries().getBuilds();
     }
 
-    /** Sets where Dockerfiles are built. */
     public void setBuilds(BuildsEntry builds) {
         change(entries -> entries.setBuilds(builds));
     }
 
-    /** The destinations of notifications, in order. */
+    /** Returns the notification destinations, in order. */
     public List<NotifyEntry> getNotify() {
         return entries().getNotify();
     }
 
-    /** Sets the destinations of notifications. */
     public void setNotify(List<NotifyEntry> notify) {
         change(entries -> entries.setNotify(notify));
     }
 
-    /** Whether a job may release only if a folder above it says where to. */
+    /** Whether a job may release only if one of its folders has a restriction that allows it. */
     public boolean isOnlyRestrictedFolders() {
         return entries().isOnlyRestrictedFolders();
     }
 
-    /** Sets whether a job may release only if a folder above it says where to. */
     public void setOnlyRestrictedFolders(boolean onlyRestrictedFolders) {
         change(entries -> entries.setOnlyRestrictedFolders(onlyRestrictedFolders));
     }
@@ -235,12 +221,14 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
         save();
     }
 
-    /** The configured fleet, with the problems of its entries; without clusters if nothing is configured. */
+    /**
+     * Returns the configured fleet, including the problems of its entries. It has no clusters if nothing is configured.
+     */
     public FleetSpec spec() {
         return entries().reading().spec();
     }
 
-    /** All problems of the configuration, and missing credentials and extensions. Does not block. */
+    /** Returns all configuration problems, including missing credentials and extensions. Does not block. */
     List<String> problems() {
         FleetAsWritten reading = entries().reading();
         return Stream.of(reading.problems(), gone.of(reading.spec()), LiveServices.missing(reading.spec(), extensions))
@@ -249,30 +237,25 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
     }
 
     /**
-     * The clusters as they are configured now. Each connects with its first call. As long as an entry does not change,
-     * this returns the same cluster object. Does not block.
+     * Returns the currently configured clusters. Each connects on its first call. The same cluster object is returned
+     * as long as its entry is unchanged. Does not block.
      */
     public Fleet fleet() {
         return live.of(spec());
     }
 
-    /**
-     * The other systems as they are configured now, reached through Jenkins' proxy where it has one. Does not block.
-     */
+    /** Returns the currently configured external services. They use the Jenkins proxy, if any. Does not block. */
     public ExternalServices services() {
         return liveServices.of(spec(), proxy());
     }
 
-    /**
-     * The registries as they are configured now, reached through Jenkins' proxy where it has one. Does not block.
-     */
+    /** Returns the currently configured registries. They use the Jenkins proxy, if any. Does not block. */
     public Registries registries() {
         return liveRegistries.of(spec().registries(), proxy());
     }
 
     /**
-     * The destinations of notifications as they are configured now, reached through Jenkins' proxy where it has one.
-     * Does not block.
+     * Returns the currently configured notification destinations. They use the Jenkins proxy, if any. Does not block.
      */
     public List<Destination> destinations() {
         return liveDestinations.of(spec(), proxy());
@@ -283,15 +266,18 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
     }
 
     /**
-     * Receives a webhook of SonarQube.
+     * Receives a SonarQube webhook.
      *
-     * @param signature empty: it has none
+     * @param signature empty if the request is unsigned
      */
     public GateWebhooks.Receipt delivered(String signature, byte[] body) {
         return liveServices.deliveries().receive(webhookSecret.get(), signature, body);
     }
 
-    /** The notifications whose secret has signed a click. All channels of one Slack app have the same secret. */
+    /**
+     * Returns the notification destinations whose secret signed a Slack button click. There may be several, because all
+     * channels of one Slack app share a secret.
+     */
     public List<NotifySpec> clicked(SlackClick.Proof proof, byte[] body) {
         return spec().notifications().stream()
                 .filter(each -> each.form().equals(NotifySpec.SLACK))
@@ -323,8 +309,8 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
     }
 
     /**
-     * The login for a cluster from its present entry. A release may hold a cluster whose entry was wrong after a
-     * restart and has been corrected since.
+     * Returns a cluster's credentials, from its current entry. A release may hold a cluster whose entry was invalid
+     * after a restart and has since been corrected.
      */
     private ClusterLogin login(ClusterSpec cluster) {
         boolean barred = cluster.access().orElse(null) instanceof Access.Barred;
@@ -341,14 +327,14 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
         return RegistryCheck.of(registry, registryLogins::of, ProxyConfiguration::newHttpClientBuilder, scheduler);
     }
 
-    /** Sends a test notification to a destination that may not be saved yet; fails with a message for people. */
+    /** Sends a test notification to a destination that may not be saved yet. Fails with a human-readable message. */
     CompletableFuture<Void> check(NotifySpec spec) {
         String url = Optional.ofNullable(Jenkins.get().getRootUrl()).orElse("");
         Notice nothing = Notice.test(scheduler.now(), url, "an administrator sent a test notification");
         return NoticeDelivery.tried(liveDestinations.of(spec), nothing);
     }
 
-    /** The system page. */
+    /** Saves the submitted system page. */
     @Override
     public synchronized boolean configure(StaplerRequest2 request, JSONObject json) {
         entries = request.bindJSON(FleetEntries.class, json);
@@ -356,7 +342,10 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
         return true;
     }
 
-    /** Names that a form offers for a field, such as {@code clusters}: those that its job may use. */
+    /**
+     * Returns the names that a form suggests for a field such as {@code clusters}, limited to those that the job may
+     * use.
+     */
     @POST
     public ListBoxModel doNames(@AncestorInPath Item job, @QueryParameter String field) {
         ListBoxModel names = new ListBoxModel();
@@ -364,7 +353,7 @@ public class GreyReleaseConfiguration extends GlobalConfiguration implements Per
         return names;
     }
 
-    /** Saves the configuration. Several changes together (Configuration as Code) are saved once, after the last. */
+    /** Saves the configuration. A bulk change, as made by Configuration as Code, is saved once at the end. */
     @Override
     public synchronized void save() {
         if (!BulkChange.contains(this)) {

@@ -5,7 +5,7 @@ import io.jenkins.plugins.greyrelease.extension.Extensions;
 import io.jenkins.plugins.greyrelease.extension.NamedExtension;
 import java.util.List;
 
-/** Extensions of this plugin and of others, as Jenkins finds them: those of a plugin that was just installed, too. */
+/** Looks up the extensions of this and other plugins in Jenkins, including plugins installed since startup. */
 public final class InstalledExtensions implements Extensions {
     @Override
     public <T extends NamedExtension> List<T> all(Class<T> point) {

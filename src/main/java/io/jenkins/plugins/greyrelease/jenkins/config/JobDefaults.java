@@ -20,7 +20,7 @@ import org.kohsuke.stapler.DataBoundSetter;
 import org.kohsuke.stapler.QueryParameter;
 import org.kohsuke.stapler.verb.POST;
 
-/** The default arguments of a job's steps. Texts as typed, null for what is not set. */
+/** The default arguments of a job's steps. Values are stored as typed, and are null if not set. */
 public final class JobDefaults extends OptionalJobProperty<Job<?, ?>> {
     private String app;
     private String namespace;
@@ -28,16 +28,15 @@ public final class JobDefaults extends OptionalJobProperty<Job<?, ?>> {
     private String batches;
     private String approvers;
 
-    /** Sets nothing. */
     @DataBoundConstructor
     public JobDefaults() {
-        // the form calls setters
+        // form binding uses the setters
     }
 
     /**
-     * The arguments of a step call, completed with the job's defaults for parameters that the step has.
+     * Merges the arguments of a step call with the job's defaults for the parameters that the step has.
      *
-     * @param given by parameter name
+     * @param given the explicit arguments by parameter name
      */
     public static Map<String, Object> under(Job<?, ?> job, StepSpec step, Map<String, Object> given) {
         JobDefaults defaults = job.getProperty(JobDefaults.class);
@@ -54,62 +53,57 @@ public final class JobDefaults extends OptionalJobProperty<Job<?, ?>> {
         return values;
     }
 
-    /** Name of the Deployment. */
+    /** Returns the name of the Deployment. */
     public @CheckForNull String getApp() {
         return app;
     }
 
-    /** Sets the name of the Deployment. */
     @DataBoundSetter
     public void setApp(String app) {
         this.app = FormTexts.orNull(app);
     }
 
-    /** Where it lives, in every cluster. */
+    /** Returns the app's namespace, which is the same in every cluster. */
     public @CheckForNull String getNamespace() {
         return namespace;
     }
 
-    /** Sets where it lives. */
     @DataBoundSetter
     public void setNamespace(String namespace) {
         this.namespace = FormTexts.orNull(namespace);
     }
 
-    /** Names or {@code label:value} with commas between them, in order. */
+    /** Returns comma-separated cluster names or {@code label:value} selectors, in order. */
     public @CheckForNull String getClusters() {
         return clusters;
     }
 
-    /** Sets the clusters. */
     @DataBoundSetter
     public void setClusters(String clusters) {
         this.clusters = FormTexts.orNull(clusters);
     }
 
-    /** Sizes with commas between them, in order. */
+    /** Returns comma-separated batch sizes, in order. */
     public @CheckForNull String getBatches() {
         return batches;
     }
 
-    /** Sets the sizes of the batches. */
     @DataBoundSetter
     public void setBatches(String batches) {
         this.batches = FormTexts.orNull(batches);
     }
 
-    /** Users or groups with commas between them. */
+    /** Returns comma-separated users or groups. */
     public @CheckForNull String getApprovers() {
         return approvers;
     }
 
-    /** Sets who may approve. */
     @DataBoundSetter
     public void setApprovers(String approvers) {
         this.approvers = FormTexts.orNull(approvers);
     }
 
-    /** Its form. */
+    /** Describes and validates the form. */
     @Extension
     @Symbol("greyReleaseDefaults")
     public static class DescriptorImpl extends OptionalJobPropertyDescriptor {
@@ -119,7 +113,7 @@ public final class JobDefaults extends OptionalJobProperty<Job<?, ?>> {
                     .say("page.default-arguments-of-steps", "Grey Release: default arguments of steps");
         }
 
-        /** The fields of the steps that it stands for. */
+        /** Returns the step parameters that can have a job default. */
         public List<FormField> getFields() {
             return List.of(
                     FormField.of(StepCatalog.CANARY_BATCH, "app"),
@@ -129,25 +123,22 @@ public final class JobDefaults extends OptionalJobProperty<Job<?, ?>> {
                     FormField.of(StepCatalog.MANUAL_APPROVAL, "approvers"));
         }
 
-        /** Whether it is a name. */
         @POST
         public FormValidation doCheckApp(@AncestorInPath Item job, @QueryParameter String value) {
             return check(job, "app", value);
         }
 
-        /** Whether it is a name. */
         @POST
         public FormValidation doCheckNamespace(@AncestorInPath Item job, @QueryParameter String value) {
             return check(job, "namespace", value);
         }
 
-        /** Whether these are sizes. */
         @POST
         public FormValidation doCheckBatches(@AncestorInPath Item job, @QueryParameter String value) {
             return check(job, "batches", value);
         }
 
-        /** Whether each of them is, or selects, a cluster of the fleet. */
+        /** Checks that each name or selector matches a cluster of the fleet. */
         @POST
         public FormValidation doCheckClusters(
                 @AncestorInPath Item job, @QueryParameter String value, @QueryParameter String namespace) {

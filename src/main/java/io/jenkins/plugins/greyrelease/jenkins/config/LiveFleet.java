@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The cluster objects of the configured fleet. As long as a cluster's entry does not change, releases get the same
- * object and share its watches and its rate limit. If the entry is changed or removed, the old object is forgotten but
- * not closed: a release under way ends on the cluster on which it began.
+ * Caches the cluster objects of the configured fleet. As long as a cluster's entry is unchanged, releases get the same
+ * object and share its watches and rate limit. If the entry is changed or removed, the old object is dropped but not
+ * closed, so that a release in progress finishes on the cluster where it started.
  *
  * <p>Thread-safe.
  */
@@ -22,12 +22,12 @@ final class LiveFleet {
     private final Function<ClusterSpec, Cluster> open;
     private Map<ClusterSpec, Cluster> opened = Map.of();
 
-    /** @param open creates the client of a cluster; does not block, and connects only with the first call */
+    /** @param open creates a cluster client; does not block, because the client connects on its first call */
     LiveFleet(Function<ClusterSpec, Cluster> open) {
         this.open = open;
     }
 
-    /** The fleet as it is configured now. */
+    /** Returns the fleet for the given configuration, reusing unchanged clusters. */
     synchronized Fleet of(FleetSpec spec) {
         Map<ClusterSpec, Cluster> current = new LinkedHashMap<>();
         List<FleetMember> members = new ArrayList<>();

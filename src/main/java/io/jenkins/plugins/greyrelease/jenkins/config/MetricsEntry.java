@@ -13,7 +13,7 @@ import org.kohsuke.stapler.DataBoundSetter;
 import org.kohsuke.stapler.QueryParameter;
 import org.kohsuke.stapler.verb.POST;
 
-/** A source of metrics as typed on the system page, valid or not; texts that are not set are null. */
+/** A metric source as entered on the system page. It may be invalid. Unset values are null. */
 public final class MetricsEntry implements Describable<MetricsEntry> {
     private final String name;
     private final String type;
@@ -22,11 +22,10 @@ public final class MetricsEntry implements Describable<MetricsEntry> {
     private String caCertificate;
 
     /**
-     * A source that needs no credentials.
+     * Creates a source without credentials.
      *
-     * @param name by which a step chooses it
-     * @param type name of a {@link MetricSource}
-     * @param url its address
+     * @param name the name by which steps select the source
+     * @param type the name of a {@link MetricSource}
      */
     @DataBoundConstructor
     public MetricsEntry(String name, String type, String url) {
@@ -35,44 +34,39 @@ public final class MetricsEntry implements Describable<MetricsEntry> {
         this.url = FormTexts.address(url);
     }
 
-    /** By which a step chooses it. */
     public @CheckForNull String getName() {
         return name;
     }
 
-    /** The kind of server. */
     public @CheckForNull String getType() {
         return type;
     }
 
-    /** Its address. */
     public @CheckForNull String getUrl() {
         return url;
     }
 
-    /** Id of a token, or of user and password. */
+    /** Returns the ID of token or username/password credentials. */
     public @CheckForNull String getCredentialsId() {
         return credentialsId;
     }
 
-    /** Sets the id of a token, or of user and password. */
     @DataBoundSetter
     public void setCredentialsId(String credentialsId) {
         this.credentialsId = FormTexts.orNull(credentialsId);
     }
 
-    /** What the server's certificate is checked against, in PEM form. */
+    /** Returns the PEM-encoded CA certificate that verifies the server. */
     public @CheckForNull String getCaCertificate() {
         return caCertificate;
     }
 
-    /** Sets what the server's certificate is checked against. */
     @DataBoundSetter
     public void setCaCertificate(String caCertificate) {
         this.caCertificate = FormTexts.orNull(caCertificate);
     }
 
-    /** As {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader#of} takes it. */
+    /** Returns the input for {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader#of}. */
     Map<String, Object> values() {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("name", name);
@@ -83,7 +77,7 @@ public final class MetricsEntry implements Describable<MetricsEntry> {
         return values;
     }
 
-    /** Its form: what it offers and checks. */
+    /** Fills and validates the form. */
     @Extension
     public static class DescriptorImpl extends ServerDescriptor.Named<MetricsEntry> {
         @Override
@@ -96,7 +90,7 @@ public final class MetricsEntry implements Describable<MetricsEntry> {
             return Language.current().say("page.source-of-metrics", "Source of metrics");
         }
 
-        /** Those of this plugin and of others. */
+        /** Lists the metric source types of all plugins. */
         @POST
         public ListBoxModel doFillTypeItems(@QueryParameter String type) {
             return ConfigForms.names(new InstalledExtensions().all(MetricSource.class), type);

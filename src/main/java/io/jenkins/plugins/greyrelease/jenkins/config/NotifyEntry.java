@@ -20,7 +20,7 @@ import org.kohsuke.stapler.QueryParameter;
 import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.verb.POST;
 
-/** A destination of notifications as typed on the system page, valid or not; texts that are not set are null. */
+/** A notification destination as entered on the system page. It may be invalid. Unset values are null. */
 public final class NotifyEntry implements Describable<NotifyEntry> {
     private static final String LIST = "notify";
 
@@ -34,10 +34,9 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
     private String accounts;
 
     /**
-     * A destination without a signature.
+     * Creates a destination whose notifications are unsigned.
      *
-     * @param name for messages
-     * @param url its address
+     * @param name identifies the destination in messages
      */
     @DataBoundConstructor
     public NotifyEntry(String name, String url) {
@@ -45,90 +44,83 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
         this.url = FormTexts.address(url);
     }
 
-    /** For messages. */
     public @CheckForNull String getName() {
         return name;
     }
 
-    /** Its address. */
     public @CheckForNull String getUrl() {
         return url;
     }
 
-    /** Name of the form that it wants; null: the usual one. */
+    /** Returns the name of the notification format, or null for the default format. */
     public @CheckForNull String getForm() {
         return form;
     }
 
-    /** Sets the name of the form that it wants. */
     @DataBoundSetter
     public void setForm(String form) {
         String name = FormTexts.orNull(form);
         this.form = SignedJson.NAME.equals(name) ? null : name;
     }
 
-    /** Id of the secret text that signs notifications. */
+    /** Returns the ID of the secret text that signs notifications. */
     public @CheckForNull String getSecretId() {
         return secretId;
     }
 
-    /** Sets the id of the secret text that signs notifications. */
     @DataBoundSetter
     public void setSecretId(String secretId) {
         this.secretId = FormTexts.orNull(secretId);
     }
 
-    /** Id of a token, or of user and password. */
+    /** Returns the ID of token or username/password credentials. */
     public @CheckForNull String getCredentialsId() {
         return credentialsId;
     }
 
-    /** Sets the id of a token, or of user and password. */
     @DataBoundSetter
     public void setCredentialsId(String credentialsId) {
         this.credentialsId = FormTexts.orNull(credentialsId);
     }
 
-    /** The events that it gets; empty: all. */
+    /** Returns the events to send. An empty list means all events. */
     public List<String> getEvents() {
         return FormTexts.present(events);
     }
 
-    /** Sets the events that it gets; each text may name several with commas between them. */
+    /** Sets the events to send. Each element may be a comma-separated list. */
     @DataBoundSetter
     public void setEvents(List<String> events) {
         List<String> words = FormTexts.words(events);
         this.events = words.isEmpty() ? null : new ArrayList<>(words);
     }
 
-    /** As {@link #getEvents}, for the form. */
+    /** Returns {@link #getEvents} as one string, for the form. */
     public String getEventsText() {
         return String.join(", ", getEvents());
     }
 
-    /** What the receiver's certificate is checked against, in PEM form. */
+    /** Returns the PEM-encoded CA certificate that verifies the receiver. */
     public @CheckForNull String getCaCertificate() {
         return caCertificate;
     }
 
-    /** Sets what the receiver's certificate is checked against. */
     @DataBoundSetter
     public void setCaCertificate(String caCertificate) {
         this.caCertificate = FormTexts.orNull(caCertificate);
     }
 
-    /** The Jenkins users of the chat's accounts, such as {@code U012AB3CD=alice}. */
+    /** Returns the mapping from chat accounts to Jenkins users, such as {@code U012AB3CD=alice}. */
     public @CheckForNull String getAccounts() {
         return accounts;
     }
 
-    /** Sets the Jenkins users of the chat's accounts. */
     @DataBoundSetter
     public void setAccounts(String accounts) {
         this.accounts = FormTexts.orNull(accounts);
     }
 
-    /** As {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader#of} takes it. */
+    /** Returns the input for {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader#of}. */
     Map<String, Object> values() {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("name", name);
@@ -142,7 +134,7 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
         return values;
     }
 
-    /** Its form: what it offers and checks. */
+    /** Fills and validates the form. */
     @Extension
     public static class DescriptorImpl extends ServerDescriptor.Named<NotifyEntry> {
         @Override
@@ -155,19 +147,19 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
             return Language.current().say("page.notification", "Notification");
         }
 
-        /** Those of this plugin and of others. */
+        /** Lists the notification formats of all plugins. */
         @POST
         public ListBoxModel doFillFormItems(@QueryParameter String form) {
             return ConfigForms.names(new InstalledExtensions().all(NoticeForm.class), form);
         }
 
-        /** Secret texts. */
+        /** Lists secret text credentials. */
         @POST
         public ListBoxModel doFillSecretIdItems(@QueryParameter String secretId) {
             return ConfigForms.credentials(secretId, ConfigForms.kinds(StringCredentials.class));
         }
 
-        /** Whether there is such a secret. */
+        /** Checks that the secret exists. */
         @POST
         public FormValidation doCheckSecretId(
                 @QueryParameter String secretId,
@@ -185,7 +177,7 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
                     url);
         }
 
-        /** Whether there are such events. */
+        /** Checks that the event names are known. */
         @POST
         public FormValidation doCheckEvents(@QueryParameter String value) {
             NotifyEntry entry = new NotifyEntry(null, null);
@@ -193,7 +185,7 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
             return ConfigForms.check(() -> FieldChecks.entry(LIST, entry.values(), "events"));
         }
 
-        /** Whether these are pairs, for a chat whose buttons are votes. */
+        /** Checks that the value consists of account=user pairs, and that the chat supports voting with buttons. */
         @POST
         public FormValidation doCheckAccounts(
                 @QueryParameter String value, @QueryParameter String form, @QueryParameter String secretId) {
@@ -204,7 +196,7 @@ public final class NotifyEntry implements Describable<NotifyEntry> {
             return ConfigForms.check(() -> FieldChecks.entry(LIST, entry.values(), "accounts"));
         }
 
-        /** Sends a test notification. Waits for the answer for a limited time. */
+        /** Sends a test notification and waits for the response, with a timeout. */
         @POST
         public FormValidation doSendTest(StaplerRequest2 request) {
             Jenkins.get().checkPermission(Jenkins.ADMINISTER);

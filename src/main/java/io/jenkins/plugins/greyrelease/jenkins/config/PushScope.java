@@ -3,10 +3,9 @@ package io.jenkins.plugins.greyrelease.jenkins.config;
 import java.util.List;
 
 /**
- * The registries and their projects that jobs may push to.
+ * The registries and registry projects that jobs may push to.
  *
- * @param places names of registries, each perhaps followed by a slash and the beginning of a path; {@code *} is any
- *     registry
+ * @param places registry names, each optionally followed by a slash and a path prefix; {@code *} matches any registry
  */
 record PushScope(List<String> places) {
     private static final String ANY = "*";
@@ -16,11 +15,11 @@ record PushScope(List<String> places) {
     }
 
     /**
-     * Whether one of the places contains this repository.
+     * Whether any prefix contains the repository.
      *
      * <p>Example: {@code test/shop} contains {@code test/shop/cart}, but not {@code test/shopping/cart}.
      *
-     * @param repository after the name of its registry
+     * @param repository the repository path, starting with the registry name
      */
     boolean allows(String repository) {
         return places.stream().anyMatch(place -> has(place, repository));
@@ -33,13 +32,13 @@ record PushScope(List<String> places) {
         return (repository + "/").startsWith(whole.endsWith("/") ? whole : whole + "/");
     }
 
-    /** The name of the registry that a place is in. */
+    /** Returns the registry name of a prefix. */
     static String registry(String place) {
         int slash = place.indexOf('/');
         return slash < 0 ? place : place.substring(0, slash);
     }
 
-    /** The registries of the places that do not exist. */
+    /** Returns the referenced registries that are not in the given list. */
     List<String> unknown(List<String> registries) {
         return places.stream()
                 .map(PushScope::registry)

@@ -7,8 +7,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Caches the secret that checks incoming webhooks. Anybody can send one, and the secret may be in a remote vault. So it
- * is read at most every five seconds, by one thread, and a problem is logged once, not each time. Thread-safe.
+ * Caches the secret that verifies incoming webhooks. Anyone can send a webhook, and the secret may be in a remote
+ * vault. The secret is therefore read at most every five seconds, by one thread, and a failure is logged only once.
+ * Thread-safe.
  */
 final class RecentSecret {
     private static final Duration KEPT = Duration.ofSeconds(5);
@@ -22,8 +23,8 @@ final class RecentSecret {
     private volatile String secret = "";
 
     /**
-     * @param source reads the secret; may block; empty: there is none
-     * @param trouble is called with the reason when the secret cannot be read, and only again after it could be
+     * @param source reads the secret, or returns an empty string if there is none; may block
+     * @param trouble called when the secret cannot be read; not called again until after a successful read
      */
     RecentSecret(Supplier<String> source, Scheduler scheduler, Consumer<RuntimeException> trouble) {
         this.source = source;
@@ -32,7 +33,8 @@ final class RecentSecret {
     }
 
     /**
-     * The secret; empty if there is none or it cannot be read. While one thread reads it, others get the previous one.
+     * Returns the secret, or an empty string if there is none or it cannot be read. While one thread refreshes the
+     * secret, other threads get the previous value.
      */
     String get() {
         if (looking.tryLock()) {

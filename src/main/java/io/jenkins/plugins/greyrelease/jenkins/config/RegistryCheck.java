@@ -12,16 +12,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The connection test of a registry for the form. */
+/** The connection test in a registry's form. */
 final class RegistryCheck {
     private RegistryCheck() {}
 
     /**
      * Logs in to a registry over a separate connection.
      *
-     * @param builders of clients, with the proxy to use
-     * @return the message if the login succeeds; otherwise fails with a
-     *     {@link io.jenkins.plugins.greyrelease.http.HttpFailure} whose message is for people and has no secrets
+     * @param builders supplies HTTP client builders with the proxy configured
+     * @return a success message; if the login fails, a {@link io.jenkins.plugins.greyrelease.http.HttpFailure} whose
+     *     message is human-readable and contains no secrets
      */
     static CompletableFuture<String> of(
             RegistrySpec spec,

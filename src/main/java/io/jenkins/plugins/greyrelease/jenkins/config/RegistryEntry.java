@@ -13,7 +13,7 @@ import org.kohsuke.stapler.DataBoundSetter;
 import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.verb.POST;
 
-/** A registry as typed on the system page, valid or not; texts that are not set are null. */
+/** A registry as entered on the system page. It may be invalid. Unset values are null. */
 public final class RegistryEntry implements Describable<RegistryEntry> {
     private final String name;
     private final String url;
@@ -23,10 +23,9 @@ public final class RegistryEntry implements Describable<RegistryEntry> {
     private String caCertificate;
 
     /**
-     * A registry that anybody may read.
+     * Creates a registry with anonymous access.
      *
-     * @param name as steps call it
-     * @param url its address
+     * @param name the name by which steps refer to the registry
      */
     @DataBoundConstructor
     public RegistryEntry(String name, String url) {
@@ -34,61 +33,55 @@ public final class RegistryEntry implements Describable<RegistryEntry> {
         this.url = FormTexts.address(url);
     }
 
-    /** As steps call it. */
     public @CheckForNull String getName() {
         return name;
     }
 
-    /** Its address. */
     public @CheckForNull String getUrl() {
         return url;
     }
 
-    /** The data centre it serves. */
+    /** Returns the data centre that the registry serves. */
     public @CheckForNull String getIdc() {
         return idc;
     }
 
-    /** Sets the data centre it serves. */
     @DataBoundSetter
     public void setIdc(String idc) {
         this.idc = FormTexts.orNull(idc);
     }
 
-    /** Id of user and password. */
+    /** Returns the ID of username/password credentials. */
     public @CheckForNull String getCredentialsId() {
         return credentialsId;
     }
 
-    /** Sets the id of user and password. */
     @DataBoundSetter
     public void setCredentialsId(String credentialsId) {
         this.credentialsId = FormTexts.orNull(credentialsId);
     }
 
-    /** Name of the registry it gets its images from. */
+    /** Returns the name of the registry from which this one gets its images. */
     public @CheckForNull String getUpstream() {
         return upstream;
     }
 
-    /** Sets the name of the registry it gets its images from. */
     @DataBoundSetter
     public void setUpstream(String upstream) {
         this.upstream = FormTexts.orNull(upstream);
     }
 
-    /** What the registry's certificate is checked against, in PEM form. */
+    /** Returns the PEM-encoded CA certificate that verifies the registry. */
     public @CheckForNull String getCaCertificate() {
         return caCertificate;
     }
 
-    /** Sets what the registry's certificate is checked against. */
     @DataBoundSetter
     public void setCaCertificate(String caCertificate) {
         this.caCertificate = FormTexts.orNull(caCertificate);
     }
 
-    /** As {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader#of} takes it. */
+    /** Returns the input for {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader#of}. */
     Map<String, Object> values() {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("name", name);
@@ -100,7 +93,7 @@ public final class RegistryEntry implements Describable<RegistryEntry> {
         return values;
     }
 
-    /** Its form: what it offers and checks. */
+    /** Fills and validates the form. */
     @Extension
     public static class DescriptorImpl extends ServerDescriptor.Named<RegistryEntry> {
         @Override
@@ -113,7 +106,7 @@ public final class RegistryEntry implements Describable<RegistryEntry> {
             return Language.current().say("page.registry", "Registry");
         }
 
-        /** Tests whether the registry answers and accepts the credentials. Waits only for a limited time. */
+        /** Tests that the registry responds and accepts the credentials, with a timeout. */
         @POST
         public FormValidation doTestConnection(StaplerRequest2 request) {
             Jenkins.get().checkPermission(Jenkins.ADMINISTER);

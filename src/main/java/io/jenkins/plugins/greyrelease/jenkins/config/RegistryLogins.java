@@ -4,12 +4,12 @@ import io.jenkins.plugins.greyrelease.http.ServiceLogin;
 import io.jenkins.plugins.greyrelease.kube.fleet.FleetSpec.RegistrySpec;
 
 /**
- * Supplies logins for registries; without credentials the login is anonymous. Problems are an
- * {@link IllegalStateException} with one sentence and without secrets.
+ * Supplies registry credentials. Access is anonymous if none are configured. Failures throw an
+ * {@link IllegalStateException} with a one-sentence message that contains no secrets.
  */
 record RegistryLogins(ServiceLogins kept) {
 
-    /** The present login. May block: credentials may be stored outside of Jenkins. */
+    /** Returns the current credentials. May block, because credentials may be stored outside Jenkins. */
     ServiceLogin of(RegistrySpec registry) {
         return registry.credentials()
                 .map(id -> kept.of(

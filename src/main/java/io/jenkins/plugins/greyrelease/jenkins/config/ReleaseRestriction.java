@@ -21,9 +21,9 @@ import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.verb.POST;
 
 /**
- * What the jobs of a folder may do. Inner folders can only narrow it: all folders above a job must allow something.
- * Only administrators see the form; if anybody else saves the folder's page, the restriction stays as it is. It counts
- * only if {@link ApprovedRestrictions} contains it.
+ * Restricts what the jobs in a folder may do. Subfolders can only narrow a restriction, because every folder above a
+ * job must allow an action. Only administrators see the form. If another user saves the folder's page, the restriction
+ * is unchanged. A restriction is valid only if {@link ApprovedRestrictions} contains it.
  */
 public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFolder<?>> {
     private final List<ReleaseRule> rules;
@@ -33,41 +33,42 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
     /**
      * Allows everything that at least one rule allows.
      *
-     * @param rules none, or null: nothing is allowed
+     * @param rules empty or null to allow nothing
      */
     @DataBoundConstructor
     public ReleaseRestriction(@CheckForNull List<ReleaseRule> rules) {
         this.rules = rules == null ? new ArrayList<>() : new ArrayList<>(rules);
     }
 
-    /** What it allows; none: nothing. */
+    /** Returns the rules. An empty list allows nothing. */
     public List<ReleaseRule> getRules() {
         return FormTexts.present(rules);
     }
 
-    /** Registries and their projects with commas between them; null: not restricted here. */
+    /**
+     * Returns the comma-separated registries and projects that jobs may push to, or null if this folder does not
+     * restrict them.
+     */
     public @CheckForNull String getRegistries() {
         return registries;
     }
 
-    /** Sets where its jobs may push images. */
     @DataBoundSetter
     public void setRegistries(String registries) {
         this.registries = FormTexts.orNull(registries);
     }
 
-    /** Users and groups with commas between them; null: not restricted here. */
+    /** Returns the comma-separated users and groups who may vote, or null if this folder does not restrict them. */
     public @CheckForNull String getApprovers() {
         return approvers;
     }
 
-    /** Sets whose votes count for its jobs. */
     @DataBoundSetter
     public void setApprovers(String approvers) {
         this.approvers = FormTexts.orNull(approvers);
     }
 
-    /** The restriction in words. */
+    /** Returns a human-readable description of the restriction. */
     public List<String> getWords() {
         return says().words();
     }
@@ -79,12 +80,11 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
                 FormTexts.names(approvers));
     }
 
-    /** The one of a folder. */
     static Optional<ReleaseRestriction> of(AbstractFolder<?> folder) {
         return Optional.ofNullable(folder.getProperties().get(ReleaseRestriction.class));
     }
 
-    /** Only an administrator changes it. */
+    /** Keeps the restriction unchanged unless the user is an administrator. */
     @Override
     public AbstractFolderProperty<?> reconfigure(StaplerRequest2 request, JSONObject form)
             throws Descriptor.FormException {
@@ -94,7 +94,7 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
         return form == null ? DescriptorImpl.saved(request, null) : super.reconfigure(request, form);
     }
 
-    /** Its form. */
+    /** Describes and validates the form. */
     @Extension
     @Symbol("greyReleaseRestriction")
     public static class DescriptorImpl extends AbstractFolderPropertyDescriptor {
@@ -104,7 +104,7 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
                     .say("page.restrict-where-jobs-may-release", "Grey Release: restrict where jobs may release to");
         }
 
-        /** Whether the current user may change it. */
+        /** Whether the current user may change the restriction. */
         public boolean isConfigurable() {
             return mayConfigure();
         }
@@ -113,7 +113,7 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
             return Jenkins.get().hasPermission(Jenkins.ADMINISTER);
         }
 
-        /** Null if the box is not ticked, or the user may not tick it. */
+        /** Returns null if the check box is cleared or the user is not an administrator. */
         @Override
         public @CheckForNull AbstractFolderProperty<?> newInstance(StaplerRequest2 request, JSONObject form)
                 throws FormException {
@@ -125,7 +125,7 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
                     form.optBoolean("restricted") ? (ReleaseRestriction) super.newInstance(request, form) : null);
         }
 
-        /** Approves what an administrator saves, also if that is no restriction. */
+        /** Approves whatever an administrator saves, including the removal of a restriction. */
         private static ReleaseRestriction saved(StaplerRequest2 request, ReleaseRestriction restriction) {
             AbstractFolder<?> folder = request.findAncestorObject(AbstractFolder.class);
             if (folder != null) {
@@ -134,7 +134,7 @@ public final class ReleaseRestriction extends AbstractFolderProperty<AbstractFol
             return restriction;
         }
 
-        /** Whether there are such registries. */
+        /** Checks that the registries exist. */
         @POST
         public FormValidation doCheckRegistries(@QueryParameter String value) {
             return ConfigForms.check(() -> ConfigForms.unknownRegistries(value));

@@ -13,34 +13,32 @@ import org.kohsuke.stapler.DataBoundSetter;
 import org.kohsuke.stapler.QueryParameter;
 import org.kohsuke.stapler.verb.POST;
 
-/** One line of a folder's restriction: clusters, and the namespaces in them. What is not set is null. */
+/** One rule of a folder's restriction: clusters and the namespaces in them. Unset values are null. */
 public final class ReleaseRule implements Describable<ReleaseRule> {
     private String clusters;
     private String namespaces;
 
-    /** Every cluster, every namespace. */
+    /** Creates a rule that allows every cluster and namespace. */
     @DataBoundConstructor
     public ReleaseRule() {
-        // the form calls setters, which narrow it
+        // form binding narrows the rule through the setters
     }
 
-    /** Names or {@code label:value} with commas between them; null: every cluster. */
+    /** Returns comma-separated cluster names or {@code label:value} selectors, or null for every cluster. */
     public @CheckForNull String getClusters() {
         return clusters;
     }
 
-    /** Sets the clusters. */
     @DataBoundSetter
     public void setClusters(String clusters) {
         this.clusters = FormTexts.orNull(clusters);
     }
 
-    /** Names with commas between them; null: every namespace. */
+    /** Returns comma-separated namespaces, or null for every namespace. */
     public @CheckForNull String getNamespaces() {
         return namespaces;
     }
 
-    /** Sets the namespaces. */
     @DataBoundSetter
     public void setNamespaces(String namespaces) {
         this.namespaces = FormTexts.orNull(namespaces);
@@ -50,7 +48,7 @@ public final class ReleaseRule implements Describable<ReleaseRule> {
         return new ReleaseScope(FormTexts.words(clusters), FormTexts.words(namespaces));
     }
 
-    /** Its form. */
+    /** Describes and validates the form. */
     @Extension
     @Symbol("greyReleaseRule")
     public static class DescriptorImpl extends Descriptor<ReleaseRule> {
@@ -59,13 +57,13 @@ public final class ReleaseRule implements Describable<ReleaseRule> {
             return Language.current().say("page.clusters-and-namespaces", "Clusters and namespaces");
         }
 
-        /** Whether each of them is, or selects, a cluster of the fleet. */
+        /** Checks that each name or selector matches a cluster of the fleet. */
         @POST
         public FormValidation doCheckClusters(@QueryParameter String value) {
             return ConfigForms.check(() -> ConfigForms.unknownClusters(value));
         }
 
-        /** Whether these are names of namespaces. */
+        /** Checks that the values are valid namespace names. */
         @POST
         public FormValidation doCheckNamespaces(@QueryParameter String value) {
             return ConfigForms.check(

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where jobs may release to: these clusters, in these namespaces.
+ * The clusters and namespaces that jobs may release to.
  *
- * @param clusters names or {@code label:value}; empty: every cluster
- * @param namespaces empty: every namespace
+ * @param clusters names or {@code label:value} selectors; empty for every cluster
+ * @param namespaces empty for every namespace
  */
 record ReleaseScope(List<String> clusters, List<String> namespaces) {
     ReleaseScope {
@@ -22,7 +22,6 @@ record ReleaseScope(List<String> clusters, List<String> namespaces) {
                 && (namespaces.isEmpty() || namespaces.contains(namespace));
     }
 
-    /** In words: which clusters, in which namespaces. */
     String words() {
         return (clusters.isEmpty() ? "every cluster" : String.join(", ", clusters))
                 + " in "
@@ -30,13 +29,13 @@ record ReleaseScope(List<String> clusters, List<String> namespaces) {
     }
 
     /**
-     * What a folder forbids.
+     * Checks a release against a folder's scopes.
      *
-     * @param folder its full name
-     * @param scopes of the folder; none: it allows no release at all
-     * @param namespace empty: all namespaces
-     * @param clusters where the release goes
-     * @return a sentence for each cluster that it may not go to
+     * @param folder the folder's full name
+     * @param scopes the folder's scopes; if empty, no release is allowed
+     * @param namespace empty for all namespaces
+     * @param clusters the target clusters
+     * @return one message for each denied cluster
      */
     static List<String> problems(
             String folder, List<ReleaseScope> scopes, String namespace, List<ClusterSpec> clusters) {
@@ -54,7 +53,7 @@ record ReleaseScope(List<String> clusters, List<String> namespaces) {
         return problems;
     }
 
-    /** The message up to the list of what the folder allows. */
+    /** Returns the start of the message, to which the caller appends what the folder allows. */
     private static String denial(String folder, String cluster, String namespace) {
         String where = namespace.isEmpty() ? "all namespaces" : "namespace '" + namespace + "'";
         return cluster.equals(KnownFleet.ANY)

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The content of a restriction, independent of how it was typed.
+ * The normalized content of a restriction.
  *
- * @param scopes where jobs may release to; none: nowhere
- * @param pushes where they may push images; without places: not restricted here
- * @param approvers users and groups whose votes count; none: not restricted here
+ * @param scopes where jobs may release to; if empty, nowhere
+ * @param pushes where jobs may push images; if empty, this folder does not restrict pushes
+ * @param approvers the users and groups who may vote; if empty, this folder does not restrict voting
  */
 record Restricted(List<ReleaseScope> scopes, PushScope pushes, List<String> approvers) {
     static final Restricted NOTHING = new Restricted(List.of(), new PushScope(List.of()), List.of());
@@ -19,12 +19,11 @@ record Restricted(List<ReleaseScope> scopes, PushScope pushes, List<String> appr
         approvers = List.copyOf(approvers);
     }
 
-    /** Identifies the content. */
     String hash() {
         return hash("");
     }
 
-    /** The hash of a restriction that is older than approvals. */
+    /** Returns the hash for a restriction that was created before restrictions required approval. */
     String earlierHash() {
         return hash("earlier\n");
     }
@@ -42,12 +41,12 @@ record Restricted(List<ReleaseScope> scopes, PushScope pushes, List<String> appr
         return Hashes.sha256(text.toString());
     }
 
-    /** No word has a comma or a line end in it. */
+    /** The encoding is unambiguous because no value contains a comma or a newline. */
     private static StringBuilder line(StringBuilder text, String name, List<String> words) {
         return text.append(name).append(' ').append(String.join(",", words)).append('\n');
     }
 
-    /** In words, a line for each part. */
+    /** Returns a description with one line for each part. */
     List<String> words() {
         List<String> releases = scopes.stream().map(ReleaseScope::words).toList();
         List<String> words = new ArrayList<>();

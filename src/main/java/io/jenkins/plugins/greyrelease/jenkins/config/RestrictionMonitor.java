@@ -11,7 +11,7 @@ import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.StaplerResponse2;
 import org.kohsuke.stapler.verb.POST;
 
-/** Shows administrators folder restrictions that need their approval, and those that should also name registries. */
+/** Warns administrators about folder restrictions that need approval or should also list registries. */
 @Extension
 public class RestrictionMonitor extends AdministrativeMonitor {
 
@@ -27,7 +27,7 @@ public class RestrictionMonitor extends AdministrativeMonitor {
                 || !silent(rules).isEmpty();
     }
 
-    /** Restrictions that somebody who is not an administrator has written, moved or removed. */
+    /** Returns the restrictions that a non-administrator has written, moved or removed. */
     public List<Waiting> getWaiting() {
         return ApprovedRestrictions.get().rules().stream()
                 .filter(rule -> !rule.standing().counts())
@@ -35,7 +35,7 @@ public class RestrictionMonitor extends AdministrativeMonitor {
                 .toList();
     }
 
-    /** Restricted folders whose jobs may push everywhere, as long as no restriction names registries. */
+    /** Returns the restricted folders whose jobs may push anywhere because no restriction lists registries yet. */
     public List<String> getSilent() {
         return silent(ApprovedRestrictions.get().rules());
     }
@@ -51,7 +51,7 @@ public class RestrictionMonitor extends AdministrativeMonitor {
                 : List.of();
     }
 
-    /** A restriction that needs approval, for the page. */
+    /** The view of a restriction that needs approval. */
     public static final class Waiting {
         private final FolderRule rule;
 
@@ -59,12 +59,12 @@ public class RestrictionMonitor extends AdministrativeMonitor {
             this.rule = rule;
         }
 
-        /** Full name of the folder. */
+        /** Returns the folder's full name. */
         public String getFolder() {
             return rule.folder();
         }
 
-        /** What it would allow once approved. */
+        /** Describes what the restriction would allow once approved. */
         public List<String> getWords() {
             return rule.standing() == FolderRule.Standing.GONE
                     ? List.of("no restriction any more")
@@ -77,7 +77,7 @@ public class RestrictionMonitor extends AdministrativeMonitor {
         }
     }
 
-    /** Approves a restriction, if it is still the one that was shown. */
+    /** Approves a restriction, unless it has changed since it was displayed. */
     @POST
     public void doApprove(
             StaplerResponse2 response,

@@ -20,7 +20,7 @@ public abstract class ServerDescriptor<T extends Describable<T>> extends Descrip
     /** Returns the problems of one value, by the rules that apply when the page is saved. */
     abstract List<String> problems(String key, @CheckForNull String value);
 
-    /** Offers tokens, and users with their passwords. */
+    /** Lists token and username/password credentials. */
     @POST
     public ListBoxModel doFillCredentialsIdItems(@QueryParameter String credentialsId) {
         return ConfigForms.credentials(

@@ -16,7 +16,10 @@ import org.kohsuke.stapler.DataBoundSetter;
 import org.kohsuke.stapler.QueryParameter;
 import org.kohsuke.stapler.verb.POST;
 
-/** Jira, SonarQube, GitLab or Prometheus as typed on the system page, valid or not; texts that are not set are null. */
+/**
+ * A Jira, SonarQube, GitLab or Prometheus server as entered on the system page. It may be invalid. Unset values are
+ * null.
+ */
 public final class ServiceEntry implements Describable<ServiceEntry> {
     private final String url;
     private String credentialsId;
@@ -25,77 +28,67 @@ public final class ServiceEntry implements Describable<ServiceEntry> {
     private String accounts;
     private boolean publicComments;
 
-    /**
-     * A server without credentials.
-     *
-     * @param url its address
-     */
+    /** Creates a server without credentials. */
     @DataBoundConstructor
     public ServiceEntry(String url) {
         this.url = FormTexts.address(url);
     }
 
-    /** Its address. */
     public @CheckForNull String getUrl() {
         return url;
     }
 
-    /** Id of a token, or of user and password. */
+    /** Returns the ID of token or username/password credentials. */
     public @CheckForNull String getCredentialsId() {
         return credentialsId;
     }
 
-    /** Sets the id of a token, or of user and password. */
     @DataBoundSetter
     public void setCredentialsId(String credentialsId) {
         this.credentialsId = FormTexts.orNull(credentialsId);
     }
 
-    /** What the server's certificate is checked against, in PEM form. */
+    /** Returns the PEM-encoded CA certificate that verifies the server. */
     public @CheckForNull String getCaCertificate() {
         return caCertificate;
     }
 
-    /** Sets what the server's certificate is checked against. */
     @DataBoundSetter
     public void setCaCertificate(String caCertificate) {
         this.caCertificate = FormTexts.orNull(caCertificate);
     }
 
-    /** Id of the secret text that SonarQube signs its webhooks with. */
+    /** Returns the ID of the secret text with which SonarQube signs its webhooks. */
     public @CheckForNull String getWebhookSecretId() {
         return webhookSecretId;
     }
 
-    /** Sets the id of the secret text that SonarQube signs its webhooks with. */
     @DataBoundSetter
     public void setWebhookSecretId(String webhookSecretId) {
         this.webhookSecretId = FormTexts.orNull(webhookSecretId);
     }
 
-    /** The Jenkins users of Jira's accounts, such as {@code asmith=alice, bob=bob}. */
+    /** Returns the mapping from Jira accounts to Jenkins users, such as {@code asmith=alice, bob=bob}. */
     public @CheckForNull String getAccounts() {
         return accounts;
     }
 
-    /** Sets the Jenkins users of Jira's accounts. */
     @DataBoundSetter
     public void setAccounts(String accounts) {
         this.accounts = FormTexts.orNull(accounts);
     }
 
-    /** Whether customers of Jira's service desks may read the comments of runs. */
+    /** Whether Jira service desk customers may read the comments that runs post. */
     public boolean isPublicComments() {
         return publicComments;
     }
 
-    /** Sets whether customers of Jira's service desks may read the comments of runs. */
     @DataBoundSetter
     public void setPublicComments(boolean publicComments) {
         this.publicComments = publicComments;
     }
 
-    /** As {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader#of} takes it. */
+    /** Returns the input for {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader#of}. */
     Map<String, Object> values() {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("url", url);
@@ -107,7 +100,7 @@ public final class ServiceEntry implements Describable<ServiceEntry> {
         return values;
     }
 
-    /** Its form: what it offers and checks. */
+    /** Fills and validates the form. */
     @Extension
     public static class DescriptorImpl extends ServerDescriptor<ServiceEntry> {
         @Override
@@ -120,25 +113,24 @@ public final class ServiceEntry implements Describable<ServiceEntry> {
             return Language.current().say("page.server", "Server");
         }
 
-        /** Secret texts. */
+        /** Lists secret text credentials. */
         @POST
         public ListBoxModel doFillWebhookSecretIdItems(@QueryParameter String webhookSecretId) {
             return ConfigForms.credentials(webhookSecretId, ConfigForms.kinds(StringCredentials.class));
         }
 
-        /** Whether there is such a secret. */
+        /** Checks that the secret exists. */
         @POST
         public FormValidation doCheckWebhookSecretId(@QueryParameter String value) {
             return ConfigForms.checkCredentials(value, List::of);
         }
 
-        /** Whether these are pairs. */
+        /** Checks that the value consists of account=user pairs. */
         @POST
         public FormValidation doCheckAccounts(@QueryParameter String value) {
             return ConfigForms.check(() -> problems("accounts", FormTexts.orNull(value)));
         }
 
-        /** Whether it is an address. */
         @POST
         public FormValidation doCheckUrl(@QueryParameter String url, @QueryParameter String credentialsId) {
             return ConfigForms.checkBegun(() -> problems("url", FormTexts.address(url)), url, credentialsId);

@@ -9,25 +9,25 @@ import java.util.function.Function;
 import org.jenkinsci.plugins.plaincredentials.StringCredentials;
 
 /**
- * Supplies logins for registries, Jira, SonarQube and webhooks from Jenkins' present credentials. Problems are an
- * {@link IllegalStateException} with one sentence and without secrets.
+ * Supplies the current Jenkins credentials for registries, Jira, SonarQube and webhooks. Failures throw an
+ * {@link IllegalStateException} with a one-sentence message that contains no secrets.
  */
 final class ServiceLogins {
     private static final String CHOOSE = "choose others on the system page, under Grey Release";
 
     private final Function<String, Optional<StandardCredentials>> kept;
 
-    /** @param kept finds credentials by id */
+    /** @param kept finds credentials by ID */
     ServiceLogins(Function<String, Optional<StandardCredentials>> kept) {
         this.kept = kept;
     }
 
-    /** The present login. May block: credentials may be stored outside of Jenkins. */
+    /** Returns the current credentials. May block, because credentials may be stored outside Jenkins. */
     ServiceLogin of(String id) {
         return of(id, "are neither a token (secret text) nor user and password");
     }
 
-    /** @param wrong what is wrong with credentials of another type, for the message */
+    /** @param wrong the part of the error message that explains why credentials of another type are unusable */
     ServiceLogin of(String id, String wrong) {
         StandardCredentials credentials = credentials(id);
         if (credentials instanceof StringCredentials token) {
@@ -38,7 +38,7 @@ final class ServiceLogins {
         throw new AdvisedException("the credentials '" + id + "' " + wrong, CHOOSE);
     }
 
-    /** A secret text. */
+    /** Returns the value of a secret text credential. */
     String secret(String id) {
         if (credentials(id) instanceof StringCredentials secret) {
             return secret.getSecret().getPlainText();

@@ -14,19 +14,19 @@ import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.StaplerResponse2;
 
 /**
- * An address of Jenkins where another service sends messages. There is no login: the receiver has to refuse a message
- * that is not signed with a secret of the configuration.
+ * A Jenkins endpoint that receives webhooks from another service. It is unauthenticated, so subclasses must reject any
+ * message that is not signed with a configured secret.
  */
 public abstract class SignedWebhook implements UnprotectedRootAction {
     private static final int LONGEST = 1 << 20;
 
-    /** No link: there is nothing for people to see. */
+    /** Returns null, because the endpoint has no page to link to. */
     @Override
     public @CheckForNull String getIconFileName() {
         return null;
     }
 
-    /** The message; empty if it is too long, which is answered then. */
+    /** Reads the request body. If it is too large, responds with 413 and returns empty. */
     protected static Optional<byte[]> body(StaplerRequest2 request, StaplerResponse2 response, String tooLong)
             throws IOException {
         byte[] body = request.getInputStream().readNBytes(LONGEST + 1);
@@ -37,14 +37,17 @@ public abstract class SignedWebhook implements UnprotectedRootAction {
         return Optional.of(body);
     }
 
-    /** Answers in plain text. */
+    /** Sends a plain-text response. */
     protected static void answer(StaplerResponse2 response, int status, String words) throws IOException {
         response.setStatus(status);
         response.setContentType("text/plain;charset=UTF-8");
         response.getOutputStream().write(words.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Other services have no crumb; the signature protects their requests. For one address, and none below it. */
+    /**
+     * Exempts one URL, but not the paths below it, from CSRF protection. Other services have no crumb; the signature
+     * protects their requests.
+     */
     protected abstract static class CrumbFree extends CrumbExclusion {
         private final String path;
 

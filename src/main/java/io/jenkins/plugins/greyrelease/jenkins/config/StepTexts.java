@@ -7,8 +7,8 @@ import io.jenkins.plugins.greyrelease.step.StepSpec;
 import java.util.List;
 
 /**
- * The texts of a step in a reader's language. The code of a parameter's text is {@code step.STEP.PARAMETER.PART}, or
- * {@code parameter.PARAMETER.PART} where steps share the text.
+ * The localized texts of a step. The message code of a parameter's text is {@code step.STEP.PARAMETER.PART}, or
+ * {@code parameter.PARAMETER.PART} if steps share the text.
  */
 public record StepTexts(StepSpec spec, Language language) {
 
@@ -17,7 +17,6 @@ public record StepTexts(StepSpec spec, Language language) {
         return language.say("step." + spec.name() + ".title", spec.title());
     }
 
-    /** The help of the step. */
     public String help() {
         return withLabels(language.say("step." + spec.name() + ".help", spec.help()));
     }
@@ -27,7 +26,7 @@ public record StepTexts(StepSpec spec, Language language) {
         return language.of(message(parameter, "label", parameter.label()));
     }
 
-    /** The help of a parameter, with its default. */
+    /** Returns a parameter's help text, including its default. */
     public String help(Parameter<?> parameter) {
         Message help = message(parameter, "help", parameter.help());
         if (parameter.isRequired() || !parameter.otherwise().isEmpty()) {
@@ -39,12 +38,15 @@ public record StepTexts(StepSpec spec, Language language) {
         return withLabels(language.of(help));
     }
 
-    /** The default of a parameter. */
+    /** Describes a parameter's default. */
     public String otherwise(Parameter<?> parameter) {
         return withLabels(language.of(message(parameter, "default", parameter.otherwise())));
     }
 
-    /** One text of a parameter, with the code under which the language has it. */
+    /**
+     * Returns one text of a parameter, with the step-specific code if the language translates it and the shared code
+     * otherwise.
+     */
     public Message message(Parameter<?> parameter, String part, String english) {
         String name = parameter.name() + "." + part;
         String own = "step." + spec.name() + "." + name;

@@ -1,6 +1,6 @@
 /**
- * What administrators and job owners set: the fleet on the system page, the permissions, where a folder's jobs may
- * release to, and the defaults of a job. The classes that Jenkins knows hold no rules: entries become the values that
- * {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader} reads as it reads {@code fleet.yaml}.
+ * Configuration by administrators and job owners: the fleet on the system page, permissions, folder restrictions and
+ * job defaults. The classes that Jenkins binds contain no validation rules. Their entries are converted to the same
+ * values that {@link io.jenkins.plugins.greyrelease.kube.fleet.FleetReader} reads from {@code fleet.yaml}.
  */
 package io.jenkins.plugins.greyrelease.jenkins.config;

@@ -13,7 +13,7 @@ import jenkins.model.RunAction2;
 /** Stores the moves of a run's failovers with the run, and shows them on its page. Thread-safe. */
 public class FailoversAction implements RunAction2 {
 
-    /** JSON by the id of the step, because Jenkins cannot store Java records. */
+    /** JSON strings keyed by step ID, because Jenkins cannot serialize Java records. */
     private volatile Map<String, String> steps = new LinkedHashMap<>();
 
     private transient Run<?, ?> run;
@@ -35,7 +35,7 @@ public class FailoversAction implements RunAction2 {
         action.steps = changed;
     }
 
-    /** The content for the run's page; empty without the permission. */
+    /** Returns the HTML for the run's page, or an empty string if the user lacks the View permission. */
     public String summary() {
         if (!run.getParent().hasPermission(GreyPermissions.VIEW)) {
             return "";

@@ -18,7 +18,7 @@ import io.jenkins.plugins.greyrelease.failover.MoveProgress.State;
 import j2html.tags.ContainerTag;
 import java.util.List;
 
-/** The moves of a run's failovers as a table, in English. */
+/** Renders the moves of a run's failovers as an HTML table. */
 final class MovesMarkup {
 
     private MovesMarkup() {}

@@ -7,15 +7,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Makes a build wait for its release. The first time somebody stops the build, the release is stopped as
- * {@code onAbort} says, and the build goes on waiting for that. The second time the build ends at once, and the release
- * ends without it.
+ * Blocks a build until its release ends. The first abort of the build stops the release according to {@code onAbort},
+ * and the build keeps waiting. A second abort ends the build immediately, and the release finishes in the background.
  */
 final class BlockingWait {
     private final CompletableFuture<StepOutcome> end;
     private boolean interrupted;
 
-    /** @param end when and how the release ends; never fails */
+    /** @param end completes with the release's outcome, never exceptionally */
     BlockingWait(CompletableFuture<StepOutcome> end) {
         this.end = end;
     }
@@ -23,9 +22,9 @@ final class BlockingWait {
     /**
      * Waits on the calling thread.
      *
-     * @param by supplies who interrupts; called on an interruption
-     * @param abort stops the release, in that person's name
-     * @throws InterruptedException if the wait was interrupted twice
+     * @param by called on an interrupt to identify the user who caused it
+     * @param abort stops the release on behalf of that user
+     * @throws InterruptedException if the wait is interrupted twice
      */
     StepOutcome outcome(Supplier<String> by, Consumer<String> abort) throws InterruptedException {
         try {
@@ -37,7 +36,6 @@ final class BlockingWait {
         }
     }
 
-    /** Whether somebody interrupted it. */
     boolean wasInterrupted() {
         return interrupted;
     }

@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Gives a release the log and the workspace of a freestyle build. There is no block: only the pods' own checks decide.
+ * Gives a release access to the log and workspace of a freestyle build. A build step has no block, so only pod health
+ * decides whether a batch passes.
  */
 final class BuildAttendant implements RunCallbacks {
     private final PrintStream log;
@@ -32,7 +33,7 @@ final class BuildAttendant implements RunCallbacks {
         this.result = build.getResult();
     }
 
-    /** When and how the release ends; never fails. */
+    /** Completes with the release's outcome, never exceptionally. */
     CompletableFuture<StepOutcome> end() {
         return end;
     }

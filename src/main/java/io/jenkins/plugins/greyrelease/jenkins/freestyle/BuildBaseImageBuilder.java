@@ -6,17 +6,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
-/** A base image of an application type. */
+/** Build step that builds the base image for an application type. */
 public final class BuildBaseImageBuilder extends TaskBuilder {
     private final BuildBaseImageStep step;
 
-    /** @param step the arguments */
     @DataBoundConstructor
     public BuildBaseImageBuilder(BuildBaseImageStep step) {
         this.step = step;
     }
 
-    /** The arguments. */
     public BuildBaseImageStep getStep() {
         return step;
     }
@@ -26,7 +24,7 @@ public final class BuildBaseImageBuilder extends TaskBuilder {
         return step == null ? new BuildBaseImageStep() : step;
     }
 
-    /** Its form. */
+    /** Registers the build step. */
     @Extension
     @Symbol("greyBuildBaseImage")
     public static class DescriptorImpl extends StepBuilderDescriptor {}

@@ -10,15 +10,15 @@ import io.jenkins.plugins.greyrelease.runtime.Printable;
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.util.List;
 
-/** Ends our build steps. */
+/** Converts a step outcome to the result of a freestyle build step. */
 final class BuildEnd {
     private BuildEnd() {}
 
     /**
-     * Ends the build step.
+     * Ends the build step, and throws if it failed or was aborted.
      *
-     * @param interrupted whether somebody stopped the build
-     * @return true: the build goes on
+     * @param interrupted whether the build was aborted
+     * @return true, so that the build continues
      */
     static boolean of(StepOutcome outcome, boolean interrupted, AbstractBuild<?, ?> build, BuildListener listener)
             throws AbortException, InterruptedException {
@@ -43,7 +43,7 @@ final class BuildEnd {
         throw new IllegalStateException("no end is called " + outcome.status());
     }
 
-    /** Who interrupts the build on this thread, in words. */
+    /** Describes who interrupted the build on the current thread. */
     static String interrupter() {
         Executor executor = Executor.currentExecutor();
         return InterruptionCauses.words(

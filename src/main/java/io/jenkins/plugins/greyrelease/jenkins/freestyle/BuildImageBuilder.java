@@ -6,17 +6,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
-/** An application's image. */
+/** Build step that builds an application image. */
 public final class BuildImageBuilder extends TaskBuilder {
     private final BuildImageStep step;
 
-    /** @param step the arguments */
     @DataBoundConstructor
     public BuildImageBuilder(BuildImageStep step) {
         this.step = step;
     }
 
-    /** The arguments. */
     public BuildImageStep getStep() {
         return step;
     }
@@ -26,7 +24,7 @@ public final class BuildImageBuilder extends TaskBuilder {
         return step == null ? new BuildImageStep() : step;
     }
 
-    /** Its form. */
+    /** Registers the build step. */
     @Extension
     @Symbol("greyBuildImage")
     public static class DescriptorImpl extends StepBuilderDescriptor {}

@@ -6,17 +6,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
-/** A release in batches, checked by the pods' own state. */
+/** Build step that releases in batches and checks only pod health. */
 public final class CanaryBatchBuilder extends ReleaseBuilder {
     private final CanaryBatchStep step;
 
-    /** @param step the arguments */
     @DataBoundConstructor
     public CanaryBatchBuilder(CanaryBatchStep step) {
         this.step = step;
     }
 
-    /** The arguments. */
     public CanaryBatchStep getStep() {
         return step;
     }
@@ -26,7 +24,7 @@ public final class CanaryBatchBuilder extends ReleaseBuilder {
         return step == null ? new CanaryBatchStep() : step;
     }
 
-    /** Its form. */
+    /** Registers the build step. */
     @Extension
     @Symbol("greyCanaryBatch")
     public static class DescriptorImpl extends StepBuilderDescriptor {}

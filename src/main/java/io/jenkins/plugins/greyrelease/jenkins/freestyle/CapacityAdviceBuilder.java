@@ -6,17 +6,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
-/** Says what apps should request. */
+/** Build step that recommends resource requests for apps. */
 public final class CapacityAdviceBuilder extends TaskBuilder {
     private final CapacityAdviceStep step;
 
-    /** @param step the arguments */
     @DataBoundConstructor
     public CapacityAdviceBuilder(CapacityAdviceStep step) {
         this.step = step;
     }
 
-    /** The arguments. */
     public CapacityAdviceStep getStep() {
         return step;
     }
@@ -26,7 +24,7 @@ public final class CapacityAdviceBuilder extends TaskBuilder {
         return step == null ? new CapacityAdviceStep() : step;
     }
 
-    /** Its form. */
+    /** Registers the build step. */
     @Extension
     @Symbol("greyCapacityAdvice")
     public static class DescriptorImpl extends StepBuilderDescriptor {}

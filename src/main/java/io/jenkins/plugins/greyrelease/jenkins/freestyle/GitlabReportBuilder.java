@@ -6,17 +6,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
-/** Tells GitLab about the releases of a build. */
+/** Build step that reports a build's releases to GitLab. */
 public final class GitlabReportBuilder extends TaskBuilder {
     private final GitlabReportStep step;
 
-    /** @param step the arguments */
     @DataBoundConstructor
     public GitlabReportBuilder(GitlabReportStep step) {
         this.step = step;
     }
 
-    /** The arguments. */
     public GitlabReportStep getStep() {
         return step;
     }
@@ -26,7 +24,7 @@ public final class GitlabReportBuilder extends TaskBuilder {
         return step == null ? new GitlabReportStep() : step;
     }
 
-    /** Its form. */
+    /** Registers the build step. */
     @Extension
     @Symbol("greyGitlabReport")
     public static class DescriptorImpl extends StepBuilderDescriptor {}

@@ -6,17 +6,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.HarborSyncStep;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
-/** An image for other registries. */
+/** Build step that copies an image to other registries. */
 public final class HarborSyncBuilder extends TaskBuilder {
     private final HarborSyncStep step;
 
-    /** @param step the arguments */
     @DataBoundConstructor
     public HarborSyncBuilder(HarborSyncStep step) {
         this.step = step;
     }
 
-    /** The arguments. */
     public HarborSyncStep getStep() {
         return step;
     }
@@ -26,7 +24,7 @@ public final class HarborSyncBuilder extends TaskBuilder {
         return step == null ? new HarborSyncStep() : step;
     }
 
-    /** Its form. */
+    /** Registers the build step. */
     @Extension
     @Symbol("greyHarborSync")
     public static class DescriptorImpl extends StepBuilderDescriptor {}

@@ -6,17 +6,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.HpaPolicyStep;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
-/** The autoscaler of an app, written and checked. */
+/** Build step that writes and checks an app's HorizontalPodAutoscaler. */
 public final class HpaPolicyBuilder extends TaskBuilder {
     private final HpaPolicyStep step;
 
-    /** @param step the arguments */
     @DataBoundConstructor
     public HpaPolicyBuilder(HpaPolicyStep step) {
         this.step = step;
     }
 
-    /** The arguments. */
     public HpaPolicyStep getStep() {
         return step;
     }
@@ -26,7 +24,7 @@ public final class HpaPolicyBuilder extends TaskBuilder {
         return step == null ? new HpaPolicyStep() : step;
     }
 
-    /** Its form. */
+    /** Registers the build step. */
     @Extension
     @Symbol("greyHpaPolicy")
     public static class DescriptorImpl extends StepBuilderDescriptor {}

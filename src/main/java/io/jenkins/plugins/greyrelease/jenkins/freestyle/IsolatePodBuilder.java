@@ -6,17 +6,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.IsolatePodStep;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
-/** A pod is isolated for analysis. */
+/** Build step that isolates a pod for analysis. */
 public final class IsolatePodBuilder extends TaskBuilder {
     private final IsolatePodStep step;
 
-    /** @param step the arguments */
     @DataBoundConstructor
     public IsolatePodBuilder(IsolatePodStep step) {
         this.step = step;
     }
 
-    /** The arguments. */
     public IsolatePodStep getStep() {
         return step;
     }
@@ -26,7 +24,7 @@ public final class IsolatePodBuilder extends TaskBuilder {
         return step == null ? new IsolatePodStep() : step;
     }
 
-    /** Its form. */
+    /** Registers the build step. */
     @Extension
     @Symbol("greyIsolatePod")
     public static class DescriptorImpl extends StepBuilderDescriptor {}

@@ -6,17 +6,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.JiraChangeStep;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
-/** A change ticket in Jira. */
+/** Build step that links a build to a Jira change ticket. */
 public final class JiraChangeBuilder extends TaskBuilder {
     private final JiraChangeStep step;
 
-    /** @param step the arguments */
     @DataBoundConstructor
     public JiraChangeBuilder(JiraChangeStep step) {
         this.step = step;
     }
 
-    /** The arguments. */
     public JiraChangeStep getStep() {
         return step;
     }
@@ -26,7 +24,7 @@ public final class JiraChangeBuilder extends TaskBuilder {
         return step == null ? new JiraChangeStep() : step;
     }
 
-    /** Its form. */
+    /** Registers the build step. */
     @Extension
     @Symbol("greyJiraChange")
     public static class DescriptorImpl extends StepBuilderDescriptor {}

@@ -6,17 +6,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.NodeLabelsStep;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
-/** Nodes are labelled by a table. */
+/** Build step that labels nodes according to a table. */
 public final class NodeLabelsBuilder extends TaskBuilder {
     private final NodeLabelsStep step;
 
-    /** @param step the arguments */
     @DataBoundConstructor
     public NodeLabelsBuilder(NodeLabelsStep step) {
         this.step = step;
     }
 
-    /** The arguments. */
     public NodeLabelsStep getStep() {
         return step;
     }
@@ -26,7 +24,7 @@ public final class NodeLabelsBuilder extends TaskBuilder {
         return step == null ? new NodeLabelsStep() : step;
     }
 
-    /** Its form. */
+    /** Registers the build step. */
     @Extension
     @Symbol("greyNodeLabels")
     public static class DescriptorImpl extends StepBuilderDescriptor {}

@@ -6,17 +6,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.PdbGuardStep;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
-/** A check of disruption budgets. */
+/** Build step that checks PodDisruptionBudgets. */
 public final class PdbGuardBuilder extends TaskBuilder {
     private final PdbGuardStep step;
 
-    /** @param step the arguments */
     @DataBoundConstructor
     public PdbGuardBuilder(PdbGuardStep step) {
         this.step = step;
     }
 
-    /** The arguments. */
     public PdbGuardStep getStep() {
         return step;
     }
@@ -26,7 +24,7 @@ public final class PdbGuardBuilder extends TaskBuilder {
         return step == null ? new PdbGuardStep() : step;
     }
 
-    /** Its form. */
+    /** Registers the build step. */
     @Extension
     @Symbol("greyPdbGuard")
     public static class DescriptorImpl extends StepBuilderDescriptor {}

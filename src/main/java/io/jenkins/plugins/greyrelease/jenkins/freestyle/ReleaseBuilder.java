@@ -15,8 +15,8 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * A build step that releases, with the arguments of a Pipeline step. Not available in a Pipeline: there it would block
- * an executor and could not survive a restart.
+ * A build step that runs a release, with the same arguments as the Pipeline step. It is not available in a Pipeline,
+ * where it would block an executor and could not survive a restart.
  */
 public abstract class ReleaseBuilder extends StepBuilder {
 
@@ -27,7 +27,7 @@ public abstract class ReleaseBuilder extends StepBuilder {
         return release(build, listener, greyStep().spec(), given);
     }
 
-    /** Begins a release and waits, on the build's executor, until it has ended. */
+    /** Starts a release and blocks the build's executor until the release ends. */
     static boolean release(AbstractBuild<?, ?> build, BuildListener listener, StepSpec spec, Map<String, Object> given)
             throws InterruptedException, IOException {
         BuildAttendant callbacks = new BuildAttendant(listener.getLogger(), build);

@@ -6,17 +6,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.RollbackStep;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
-/** A return to an earlier version. */
+/** Build step that rolls back to an earlier version. */
 public final class RollbackBuilder extends ReleaseBuilder {
     private final RollbackStep step;
 
-    /** @param step the arguments */
     @DataBoundConstructor
     public RollbackBuilder(RollbackStep step) {
         this.step = step;
     }
 
-    /** The arguments. */
     public RollbackStep getStep() {
         return step;
     }
@@ -26,7 +24,7 @@ public final class RollbackBuilder extends ReleaseBuilder {
         return step == null ? new RollbackStep() : step;
     }
 
-    /** Its form. */
+    /** Registers the build step. */
     @Extension
     @Symbol("greyRollback")
     public static class DescriptorImpl extends StepBuilderDescriptor {}

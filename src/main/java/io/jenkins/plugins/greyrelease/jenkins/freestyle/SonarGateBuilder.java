@@ -6,17 +6,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.SonarGateStep;
 import org.jenkinsci.Symbol;
 import org.kohsuke.stapler.DataBoundConstructor;
 
-/** A quality gate of SonarQube. */
+/** Build step that checks a SonarQube quality gate. */
 public final class SonarGateBuilder extends TaskBuilder {
     private final SonarGateStep step;
 
-    /** @param step the arguments */
     @DataBoundConstructor
     public SonarGateBuilder(SonarGateStep step) {
         this.step = step;
     }
 
-    /** The arguments. */
     public SonarGateStep getStep() {
         return step;
     }
@@ -26,7 +24,7 @@ public final class SonarGateBuilder extends TaskBuilder {
         return step == null ? new SonarGateStep() : step;
     }
 
-    /** Its form. */
+    /** Registers the build step. */
     @Extension
     @Symbol("greySonarGate")
     public static class DescriptorImpl extends StepBuilderDescriptor {}

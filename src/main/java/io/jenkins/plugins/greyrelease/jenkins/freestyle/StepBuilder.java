@@ -9,15 +9,15 @@ import io.jenkins.plugins.greyrelease.jenkins.step.GreyStep;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 
 /**
- * A build step of freestyle jobs with the arguments of a Pipeline step. Each has a class of its own, since jobs store
- * its name; the form is the same for all.
+ * A freestyle build step with the same arguments as a Pipeline step. Each step needs its own subclass because jobs
+ * store the class name. All of them share one form.
  */
 public abstract class StepBuilder extends Builder {
 
-    /** The step whose arguments it has. */
+    /** Returns the Pipeline step that holds the arguments. */
     protected abstract GreyStep greyStep();
 
-    /** What the forms of these build steps have in common. */
+    /** The base descriptor of these build steps. */
     public abstract static class StepBuilderDescriptor extends BuildStepDescriptor<Builder> {
         private final StepSpec spec = GreyStep.specOf(getClass().getEnclosingClass());
 

@@ -16,10 +16,13 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 
-/** A build step that carries out a task, or the release that its arguments ask for, as a Pipeline step does. */
+/**
+ * A build step that runs a task. If the arguments request a release, it runs that release instead, as the Pipeline step
+ * does.
+ */
 public abstract class TaskBuilder extends StepBuilder {
 
-    /** Carries out the task, while the build waits on its executor. */
+    /** Runs the task and blocks the build's executor until it ends. */
     @Override
     public final boolean perform(AbstractBuild<?, ?> build, Launcher launcher, BuildListener listener)
             throws InterruptedException, IOException {

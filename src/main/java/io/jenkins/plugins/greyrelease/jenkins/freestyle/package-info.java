@@ -1,5 +1,5 @@
 /**
- * The steps for jobs without a Jenkinsfile. They block an executor while they wait. A release belongs to the controller
- * like any other, and goes on if the build is gone.
+ * Build steps for freestyle jobs. They block an executor while they wait. As with a Pipeline, the controller owns the
+ * release, which continues even if the build no longer exists.
  */
 package io.jenkins.plugins.greyrelease.jenkins.freestyle;

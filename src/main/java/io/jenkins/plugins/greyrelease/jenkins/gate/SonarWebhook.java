@@ -11,8 +11,8 @@ import org.kohsuke.stapler.StaplerResponse2;
 import org.kohsuke.stapler.verb.POST;
 
 /**
- * SonarQube's webhook: {@code https://jenkins.example/grey-release-sonarqube/}. There is no login here. A webhook
- * without a valid signature is refused. A valid one only makes the waiting steps ask SonarQube.
+ * The SonarQube webhook endpoint: {@code https://jenkins.example/grey-release-sonarqube/}. It is unauthenticated, and
+ * rejects requests without a valid signature. A valid request only prompts the waiting steps to query SonarQube.
  */
 @Extension
 public class SonarWebhook extends SignedWebhook {
@@ -41,7 +41,7 @@ public class SonarWebhook extends SignedWebhook {
         answer(response, receipt.status(), receipt.words() + "\n");
     }
 
-    /** Requests of SonarQube have no crumb. */
+    /** Exempts the endpoint from CSRF protection, because SonarQube sends no crumb. */
     @Extension
     public static class NoCrumb extends CrumbFree {
         public NoCrumb() {

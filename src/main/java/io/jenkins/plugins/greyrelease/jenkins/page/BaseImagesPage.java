@@ -16,14 +16,14 @@ import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.StaplerResponse2;
 
 /**
- * Shows which application is built on which base image, in all clusters. Needs the permission to see Jenkins'
- * configuration, not only to read jobs, because it shows every Deployment, also those that belong to no job.
+ * Shows the base image of each application in all clusters. Requires Overall/SystemRead rather than Job/Read, because
+ * it shows every Deployment, including those that belong to no job.
  */
 @Extension
 public class BaseImagesPage implements RootAction, StaplerProxy {
     private Surveys<BaseReport> surveys;
 
-    /** No link if there is nothing to show, or without the permission. */
+    /** Hides the link if there is nothing to show or the user lacks the permission. */
     @Override
     public String getIconFileName() {
         boolean may = Jenkins.get().hasPermission(Jenkins.SYSTEM_READ);
@@ -49,12 +49,11 @@ public class BaseImagesPage implements RootAction, StaplerProxy {
         return this;
     }
 
-    /** The page's content. */
     public String markup() {
         return BasesMarkup.page(surveys().look(), PageReader.current());
     }
 
-    /** The page's state as JSON; with {@code html=true} including the page's content. */
+    /** Serves the page's state as JSON. With {@code html=true}, includes the rendered content. */
     public void doState(StaplerRequest2 request, StaplerResponse2 response) throws IOException {
         boolean html = Boolean.parseBoolean(request.getParameter("html"));
         ReleasesPage.state(request, response, BasesMarkup.json(surveys().look(), html ? PageReader.current() : null));

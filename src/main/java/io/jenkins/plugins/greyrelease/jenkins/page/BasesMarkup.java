@@ -26,23 +26,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The table of apps and their base images: a summary, then a line for each app, those with an old base first. */
+/** Renders apps and their base images: a summary, then one row per app, with outdated base images first. */
 final class BasesMarkup {
-    /** How long a survey is used. */
+    /** How long a survey result is cached. */
     static final Duration FRESH = Duration.ofMinutes(5);
 
     private BasesMarkup() {}
 
-    /** The whole page, with the frame that stays when the content is updated. */
+    /** Renders the whole page, including the frame that remains when the content is refreshed. */
     static String page(Surveys.Look<BaseReport> look, PageReader reader) {
         return reader.page(() ->
                 PageBody.frame("state?html=true", look.running(), content(look)).render());
     }
 
     /**
-     * The same as JSON.
+     * Returns the page's state as JSON.
      *
-     * @param reader to include the HTML for this reader; null: without HTML
+     * @param reader the locale in which to include the HTML, or null to omit it
      */
     static String json(Surveys.Look<BaseReport> look, PageReader reader) {
         Map<String, Object> all = new LinkedHashMap<>();

@@ -34,9 +34,9 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The clusters of a release: a table of all, and charts of the most important ones. */
+/** Renders the clusters of a release: a table of all clusters, and charts for the most important ones. */
 final class ClusterMarkup {
-    /** How many charts to show unless the viewer asks for all. */
+    /** The number of charts to show unless the user requests all. */
     static final int CHARTS = 12;
     /** With more batches than this, the progress is shown as text only. */
     private static final int SQUARES = 10;
@@ -191,9 +191,7 @@ final class ClusterMarkup {
         return all;
     }
 
-    /**
-     * The clusters to draw: first those with problems, then those in which something happens, in the release's order.
-     */
+    /** Selects the clusters to chart: first those with problems, then those in progress, each in release order. */
     private Set<String> drawn(List<ClusterPicture> counted) {
         Set<String> drawn = new TreeSet<>();
         counted.stream()

@@ -8,14 +8,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The answer to an operator's command.
+ * The response to an operator's command.
  *
- * @param status the HTTP status: 200 done, 202 accepted, 409 refused
- * @param message in words
+ * @param status the HTTP status: 200 done, 202 accepted, 409 rejected
  */
 record CommandReply(int status, String message) {
 
-    /** Waits for the answer, for a limited time. */
+    /** Waits for the command's result, with a timeout. */
     static CommandReply of(CompletableFuture<String> answer, Duration patience) throws InterruptedException {
         try {
             return new CommandReply(200, answer.get(patience.toMillis(), TimeUnit.MILLISECONDS));
@@ -27,7 +26,6 @@ record CommandReply(int status, String message) {
         }
     }
 
-    /** Whether it was not refused. */
     boolean good() {
         return status < 300;
     }

@@ -26,11 +26,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/** The events of a release, the newest first. */
+/** Renders the events of a release, newest first. */
 final class EventMarkup {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
-    /** Older ones have to be opened. */
+    /** Older events are collapsed. */
     private static final int MOST = 50;
 
     private final ReleaseView view;

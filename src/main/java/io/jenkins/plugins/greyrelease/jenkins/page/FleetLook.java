@@ -20,17 +20,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * What the clusters say of apps: which version runs where, what was released, and what else was done.
+ * A snapshot of the apps in the fleet: running versions, past releases and other actions.
  *
- * @param versions by app
- * @param releases the newest first
- * @param deeds what was done outside of releases, the newest first
- * @param errors clusters that did not answer, and why: their part is missing
+ * @param versions one entry per app
+ * @param releases newest first
+ * @param deeds actions outside releases, newest first
+ * @param errors the error for each unreachable cluster, whose data is missing
  */
 record FleetLook(
         List<AppVersions> versions, List<PastRelease> releases, List<AppDeed> deeds, Map<String, String> errors) {
 
-    /** Asks all clusters; never fails. */
+    /** Queries all clusters. Never fails. */
     static CompletableFuture<FleetLook> of(Fleet fleet) {
         return FleetVersions.of(fleet).thenCombine(ReleaseHistory.of(fleet, Optional.empty()), (versions, history) -> {
             Map<String, String> errors = new TreeMap<>(versions.errors());
@@ -46,7 +46,7 @@ record FleetLook(
     }
 
     /**
-     * A part of it.
+     * Filters the snapshot.
      *
      * @param places the clusters to keep, by app
      */

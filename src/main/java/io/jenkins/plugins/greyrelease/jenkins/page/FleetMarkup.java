@@ -30,9 +30,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Versions in service, past releases and what else was done to apps, as the clusters tell them. */
+/** Renders the running versions, past releases and other actions on apps, as read from the clusters. */
 final class FleetMarkup {
-    /** Older ones are in {@code grey history}. */
+    /** Older entries are available from {@code grey history}. */
     private static final int MOST = 200;
 
     private final PageReader reader;
@@ -41,13 +41,13 @@ final class FleetMarkup {
         this.reader = reader;
     }
 
-    /** The whole page, with the frame that stays when the content is updated. */
+    /** Renders the whole page, including the frame that remains when the content is refreshed. */
     String page(Surveys.Look<FleetLook> look) {
         return reader.page(
                 () -> PageBody.frame("state", look.running(), content(look)).render());
     }
 
-    /** The content alone. */
+    /** Renders the content without the frame. */
     String html(Surveys.Look<FleetLook> look) {
         return reader.page(() -> content(look).render());
     }
@@ -190,7 +190,7 @@ final class FleetMarkup {
                                 .map(deed -> div(deed.message().shown()).withClass("grey-muted"))));
     }
 
-    /** When it began and who asked for it: a link to the run, if it was one. */
+    /** Renders the start time and the initiator, as a link if the initiator was a run. */
     private ContainerTag<?> began(Instant at, String by) {
 
         return td(
@@ -202,7 +202,7 @@ final class FleetMarkup {
                         .attr("translate", "no"));
     }
 
-    /** The clusters, by how they ended. */
+    /** Renders the clusters grouped by their final stage. */
     private static List<ContainerTag<?>> clusters(PastRelease release) {
         Map<Stage, String> names = new TreeMap<>();
         new TreeMap<>(release.clusters())

@@ -16,19 +16,18 @@ import org.kohsuke.stapler.StaplerProxy;
 import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.StaplerResponse2;
 
-/** "Versions and history" of the whole fleet: asks the clusters when somebody opens it. */
+/** The "Versions and history" page for the whole fleet. It queries the clusters when a user opens it. */
 @Extension
 public class FleetPage implements RootAction, StaplerProxy {
     private static final Duration FRESH = Duration.ofSeconds(30);
 
     private Surveys<FleetLook> surveys;
 
-    /** The instance of this Jenkins. */
     static FleetPage get() {
         return ExtensionList.lookupSingleton(FleetPage.class);
     }
 
-    /** No link if there is nothing to show, or without the permission. */
+    /** Hides the link if there is nothing to show or the user lacks the permission. */
     @Override
     public String getIconFileName() {
         boolean may = Jenkins.get().hasPermission(Jenkins.SYSTEM_READ);
@@ -54,12 +53,11 @@ public class FleetPage implements RootAction, StaplerProxy {
         return this;
     }
 
-    /** The page's content. */
     public String markup() {
         return new FleetMarkup(PageReader.current()).page(look());
     }
 
-    /** The page's content as its script loads it. */
+    /** Serves the content to the page's script. */
     public void doState(StaplerRequest2 request, StaplerResponse2 response) throws IOException {
         state(request, response, look());
     }
@@ -72,7 +70,7 @@ public class FleetPage implements RootAction, StaplerProxy {
         ReleasesPage.state(request, response, PageBody.plain(state));
     }
 
-    /** What the clusters said last; asks again if that is old. */
+    /** Returns the cached result, and starts a refresh if it has expired. */
     synchronized Surveys.Look<FleetLook> look() {
         if (surveys == null) {
             surveys = new Surveys<>(

@@ -17,15 +17,18 @@ import io.jenkins.plugins.greyrelease.release.ReleaseStatus.Part;
 import j2html.tags.ContainerTag;
 import java.util.List;
 
-/** A release in two lines, for the pages of its run and its job: what is released, how far it is, who is waited for. */
+/**
+ * Renders a two-line summary of a release for the run and job pages: the version, the progress and the pending
+ * approvers.
+ */
 final class GlanceMarkup {
     private GlanceMarkup() {}
 
     /**
-     * The lines.
+     * Renders the summary.
      *
-     * @param link to the page with all about the release
-     * @param approvals of its run
+     * @param link the URL of the release's detail page
+     * @param approvals the approvals of the release's run
      */
     static ContainerTag<?> of(ReleaseView release, String link, List<Approval> approvals) {
         List<Approval> open = approvals.stream()

@@ -16,7 +16,10 @@ import org.kohsuke.stapler.StaplerProxy;
 import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.StaplerResponse2;
 
-/** "Versions and history" of the apps that a job has released, where it has released them, whoever did so since. */
+/**
+ * The "Versions and history" page of a job. It covers the apps and clusters that the job has released to, including
+ * later releases by others.
+ */
 public class JobFleetPage implements Action, StaplerProxy {
     private final Job<?, ?> job;
 
@@ -24,7 +27,7 @@ public class JobFleetPage implements Action, StaplerProxy {
         this.job = job;
     }
 
-    /** The job; for the page's frame. */
+    /** Used by the page layout. */
     public Job<?, ?> getJob() {
         return job;
     }
@@ -51,12 +54,11 @@ public class JobFleetPage implements Action, StaplerProxy {
         return this;
     }
 
-    /** The page's content. */
     public String markup() {
         return new FleetMarkup(PageReader.current()).page(look());
     }
 
-    /** The page's content as its script loads it. */
+    /** Serves the content to the page's script. */
     public void doState(StaplerRequest2 request, StaplerResponse2 response) throws IOException {
         FleetPage.state(request, response, look());
     }

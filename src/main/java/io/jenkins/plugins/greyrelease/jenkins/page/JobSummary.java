@@ -16,7 +16,7 @@ import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import j2html.tags.ContainerTag;
 import java.util.List;
 
-/** "Which version runs where" on a job's page. */
+/** Shows on a job's page which version runs in which cluster. */
 public class JobSummary implements Action {
     private final Job<?, ?> job;
 
@@ -47,7 +47,7 @@ public class JobSummary implements Action {
                 .toList();
     }
 
-    /** The summary; empty without the permission to see it. */
+    /** Renders the summary, or an empty string if the user lacks the View permission. */
     public String markup() {
         if (!job.hasPermission(GreyPermissions.VIEW)) {
             return "";

@@ -9,8 +9,8 @@ import java.util.List;
 import jenkins.model.TransientActionFactory;
 
 /**
- * Adds the summary to jobs that have released something or do so now. Jenkins asks only for actions of the type named
- * here, so each kind of action has its own factory.
+ * Adds the summary to jobs that have a past or running release. Jenkins filters factories by their action type, so each
+ * kind of action has its own factory.
  */
 @Extension
 @SuppressWarnings("rawtypes")

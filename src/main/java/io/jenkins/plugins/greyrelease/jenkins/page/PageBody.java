@@ -26,14 +26,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The content of a page about releases at one moment: as HTML, and as JSON for the page's script and for other
- * programs.
+ * A snapshot of a release page's content. It renders as HTML, and as JSON for the page's script and API clients.
  *
- * @param releases in the page's order
- * @param questions that wait for an answer
- * @param elsewhere releases under way that have pages of their own
- * @param mayCome whether more releases may come
- * @param none the text if there is no release
+ * @param releases in display order
+ * @param questions the pending inputs
+ * @param elsewhere releases in progress that have their own pages
+ * @param mayCome whether more releases may start
+ * @param none the text to show if there is no release
  */
 record PageBody(
         List<ReleaseView> releases, List<PageLink> questions, List<PageLink> elsewhere, boolean mayCome, Message none) {
@@ -49,7 +48,7 @@ record PageBody(
         return mayCome || releases.stream().anyMatch(ReleaseView::live);
     }
 
-    /** The whole page, with the frame that stays when the content is updated. */
+    /** Renders the whole page, including the frame that remains when the content is refreshed. */
     String page(Viewer viewer) {
         return viewer.reader().page(() -> frame(
                         "state?html=true" + (viewer.everything() ? "&charts=all" : ""), live(), content(viewer))
@@ -57,11 +56,11 @@ record PageBody(
     }
 
     /**
-     * The frame whose content the page's script keeps up to date.
+     * Renders the frame whose content the page's script refreshes.
      *
-     * @param state URL of the new content, relative to the page
-     * @param live whether to load new content
-     * @param content with the id {@code grey-content}
+     * @param state the URL to poll, relative to the page
+     * @param live whether to poll
+     * @param content an element with the ID {@code grey-content}
      */
     static ContainerTag<?> frame(String state, boolean live, ContainerTag<?> content) {
         return div().withClass("grey-page")
@@ -82,7 +81,7 @@ record PageBody(
                         content);
     }
 
-    /** What the page's script says. */
+    /** The localized messages that the page's script displays. */
     private static Map<String, String> scriptTexts() {
         return new TreeMap<>(
                 Map.of(
@@ -134,9 +133,9 @@ record PageBody(
     }
 
     /**
-     * The same as JSON.
+     * Returns the content as JSON.
      *
-     * @param viewer to include the HTML for this viewer; null: without HTML
+     * @param viewer the user for whom to include the HTML, or null to omit it
      */
     String json(Viewer viewer) {
         Map<String, Object> all = new LinkedHashMap<>();
@@ -149,7 +148,7 @@ record PageBody(
         return plain(all);
     }
 
-    /** Plain values as JSON. */
+    /** Serializes plain values as JSON. */
     static String plain(Map<String, Object> values) {
         try {
             return ManifestJson.MAPPER.writeValueAsString(values);
@@ -171,13 +170,13 @@ record PageBody(
         release.put("title", view.title());
         release.put("state", view.words().text());
         JsonNode clusters = ManifestJson.MAPPER.valueToTree(view.picture().clusters());
-        // codes are not part of the REST API
+        // message codes are not part of the REST API
         clusters.forEach(each -> ((ObjectNode) each).remove("message"));
         release.put("clusters", clusters);
         return release;
     }
 
-    /** The content's HTTP entity tag (ETag), in the strong form. */
+    /** Returns a strong ETag for the content. */
     static String tag(String content) {
         return '"' + Hashes.sha256(content).substring(0, 24) + '"';
     }

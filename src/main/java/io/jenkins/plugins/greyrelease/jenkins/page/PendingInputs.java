@@ -8,16 +8,16 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jenkinsci.plugins.workflow.support.steps.input.InputAction;
 
-/** The open questions of a run. */
+/** Lists the pending input steps of a run. */
 final class PendingInputs {
     private static final Logger LOGGER = Logger.getLogger(PendingInputs.class.getName());
 
     private PendingInputs() {}
 
-    /** The run's open inputs, of this plugin and of others. */
+    /** Returns the run's pending inputs, including those from other plugins. */
     static List<PageLink> of(Run<?, ?> run) {
         InputAction inputs = run.getAction(InputAction.class);
-        // a run that was killed may have left inputs that nobody can answer
+        // a killed run may have left inputs that can no longer be answered
         if (inputs == null || !run.isBuilding()) {
             return List.of();
         }

@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A command that a person can give to a release now: a button.
+ * A button for a command that a release currently accepts.
  *
- * @param question the confirmation before the command; empty: none is needed
+ * @param question the confirmation prompt; empty if no confirmation is needed
  * @param destructive whether the command rolls back
  */
 record ReleaseControl(Command command, String label, String question, boolean destructive) {
 
-    /** The value of the form's field. */
+    /** The form value of the command. */
     String value() {
         return command.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** A command by its value. */
+    /** Parses a form value. */
     static Command command(String value) {
         for (Command command : Command.values()) {
             if (command.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(value)) {
@@ -31,7 +31,7 @@ record ReleaseControl(Command command, String label, String question, boolean de
                 "command '" + value + "': allowed are pause, resume, next, promote-now, roll-back-now, abort");
     }
 
-    /** The commands for this release now; none if it has ended. */
+    /** Returns the commands that the release currently accepts, or none if it has ended. */
     static List<ReleaseControl> of(ReleaseView view) {
         List<ReleaseControl> all = new ArrayList<>();
         switch (view.course()) {
@@ -50,7 +50,7 @@ record ReleaseControl(Command command, String label, String question, boolean de
             }
             case BACK -> resume(all, view);
             case ENDED -> {
-                // a release that has ended takes no commands
+                // an ended release accepts no commands
             }
         }
         return all;
@@ -69,9 +69,9 @@ record ReleaseControl(Command command, String label, String question, boolean de
     }
 
     /**
-     * The button of a command for a release.
+     * Creates the button for a command.
      *
-     * @param checksLeft the batches that are still to be checked
+     * @param checksLeft the batches that have not been checked yet
      */
     static ReleaseControl of(Command command, String app, List<String> checksLeft) {
         return switch (command) {

@@ -20,7 +20,7 @@ import j2html.tags.ContainerTag;
 import j2html.tags.DomContent;
 import java.util.List;
 
-/** One release as a section of a page. It works without JavaScript; the script only keeps it up to date. */
+/** Renders one release as a page section. It works without JavaScript; the script only refreshes it. */
 final class ReleaseMarkup {
     private final ReleaseView view;
     private final Viewer viewer;
@@ -30,7 +30,7 @@ final class ReleaseMarkup {
         this.viewer = viewer;
     }
 
-    /** The section. Equal views give equal markup. */
+    /** Renders the section. Equal views produce equal markup. */
     static ContainerTag<?> of(ReleaseView view, Viewer viewer) {
         return new ReleaseMarkup(view, viewer).section();
     }
@@ -91,7 +91,7 @@ final class ReleaseMarkup {
                         .with(each(controls, ReleaseMarkup::button)));
     }
 
-    /** The button of a command. Without JavaScript, a separate page asks for the confirmation. */
+    /** Renders a command button. Without JavaScript, the confirmation is shown on a separate page. */
     private static ContainerTag<?> button(ReleaseControl control) {
         ContainerTag<?> button = TagCreator.button(control.label())
                 .withType("submit")

@@ -17,17 +17,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * One release, as a page shows it at one moment. Immutable.
+ * An immutable snapshot of one release for display.
  *
- * @param id id of the managed release; valid as an HTML id
+ * @param id the ID of the managed release; valid as an HTML ID
  * @param step the step's name
- * @param run link to the run that began it; null: do not show it
- * @param begun when the step began it
- * @param picture its present state
- * @param recording its history until now
- * @param now the end of the charts
+ * @param run a link to the run that started the release, or null to hide it
+ * @param begun when the step started the release
+ * @param picture the current status
+ * @param recording the timeline so far
+ * @param now the time since the start, which determines the end of the charts
  * @param checksLeft see {@link io.jenkins.plugins.greyrelease.release.Release#checksLeft}
- * @param outcome how it ended; empty while it has not
+ * @param outcome empty until the release has ended
  */
 record ReleaseView(
         String id,
@@ -39,7 +39,7 @@ record ReleaseView(
         Duration now,
         List<String> checksLeft,
         Optional<StepOutcome> outcome) {
-    /** Clusters in a name. */
+    /** The maximum number of clusters listed in a release's name. */
     private static final int SHOWN = 5;
 
     ReleaseView {
@@ -55,13 +55,13 @@ record ReleaseView(
         return picture.app();
     }
 
-    /** A name that is different for releases of the same app in other clusters. */
+    /** Returns a name that distinguishes releases of the same app in different clusters. */
     String name() {
         return name(
                 app(), picture.clusters().stream().map(ClusterPicture::cluster).toList());
     }
 
-    /** The app and its clusters, the first ones if there are many. */
+    /** Formats the app and its clusters, truncating a long list. */
     static String name(String app, List<String> clusters) {
         int more = clusters.size() - SHOWN;
         return clusters.isEmpty()
@@ -74,17 +74,17 @@ record ReleaseView(
                         + (more > 0 ? " " + say("page.more-clusters", "and {0} more", more) : "");
     }
 
-    /** What the release does now; ended if it has, whatever the last picture says. */
+    /** Returns the current phase. Once there is an outcome, this is ENDED regardless of the last status snapshot. */
     Course course() {
         return live() ? picture.course() : Course.ENDED;
     }
 
-    /** Whether the release waits in a cluster, so that somebody may want to try again there. */
+    /** Whether the release is paused in any cluster, so that a user may want to retry there. */
     boolean stuck() {
         return live() && picture.clusters().stream().anyMatch(ClusterPicture::paused);
     }
 
-    /** The state in a word or two. */
+    /** A short label for the state. */
     String title() {
         return switch (course()) {
             case PREFLIGHT -> say("page.preflight", "Preflight");
@@ -111,7 +111,7 @@ record ReleaseView(
                 .orElse(say("page.ended", "Ended"));
     }
 
-    /** Details of the state in whole sentences; empty if the title says all. */
+    /** Describes the state in full sentences. Empty if the title is sufficient. */
     Message words() {
         return outcome.map(StepOutcome::reason).orElse(picture.message());
     }
@@ -134,9 +134,9 @@ record ReleaseView(
     }
 
     /**
-     * The end of the charts, rounded so that the page rarely changes: the time since the start, rounded up to a step of
-     * five seconds, or ten, or twenty, and so on, of which it has ten to twenty at most. Worked example: after 3 min 1
-     * s the chart ends at 3 min 20 s, and stays so for 19 s.
+     * Returns the end of the time axis, rounded so that the page rarely changes. The elapsed time is rounded up to a
+     * multiple of a step, which starts at five seconds and doubles until ten steps cover the elapsed time. For example,
+     * after 3 min 1 s the chart ends at 3 min 20 s, and stays unchanged for 19 s.
      */
     Duration end() {
         if (!live()) {
@@ -150,7 +150,7 @@ record ReleaseView(
         return Duration.ofMillis((millis + step - 1) / step * step);
     }
 
-    /** The order in which clusters are shown: the most important ones have the smallest rank. */
+    /** Returns the sort key of a cluster. The most important clusters have the lowest rank. */
     static int rank(ClusterPicture cluster) {
         if (cluster.paused()) {
             return 0;

@@ -13,9 +13,9 @@ final class ReleaseViews {
     private ReleaseViews() {}
 
     /**
-     * The present view of a release.
+     * Creates the current view of a release.
      *
-     * @param run link to the run that began it; null on the run's own page
+     * @param run a link to the run that started the release; null on the run's own page
      */
     static ReleaseView of(ManagedRelease managed, PageLink run) {
         ReleaseTimeline recording = managed.history().recording();
@@ -36,14 +36,14 @@ final class ReleaseViews {
                 managed.outcome());
     }
 
-    /** The batches that would not be checked if it were promoted now. */
+    /** Returns the batches that would remain unchecked if the release were promoted now. */
     static List<String> checksLeft(ManagedRelease managed) {
         return managed.release().map(Release::checksLeft).orElse(List.of());
     }
 
     /**
-     * The status before the release runs in this process: it still reads its files, or a problem has to be solved
-     * first.
+     * The status before the release runs in this process, while it is still reading its files or is blocked by a
+     * problem.
      */
     private static ReleaseStatus waiting(ManagedRelease managed) {
         return new ReleaseStatus(

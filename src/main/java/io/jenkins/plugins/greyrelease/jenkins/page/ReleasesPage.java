@@ -22,7 +22,7 @@ import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.StaplerResponse2;
 import org.kohsuke.stapler.verb.POST;
 
-/** A page that shows releases, updates itself and takes commands. */
+/** A page that shows releases, refreshes itself and accepts commands. */
 public abstract class ReleasesPage implements StaplerProxy {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -48,20 +48,19 @@ public abstract class ReleasesPage implements StaplerProxy {
         return this;
     }
 
-    /** The page's content. */
     public String markup(StaplerRequest2 request) {
         List<ManagedRelease> shown = managedReleases();
         return body(shown).page(viewer(request, shown));
     }
 
-    /** The page's state as JSON; with {@code html=true} including the page's content. */
+    /** Serves the page's state as JSON. With {@code html=true}, includes the rendered content. */
     public void doState(StaplerRequest2 request, StaplerResponse2 response) throws IOException {
         List<ManagedRelease> shown = managedReleases();
         boolean html = Boolean.parseBoolean(request.getParameter("html"));
         state(request, response, body(shown).json(html ? viewer(request, shown) : null));
     }
 
-    /** Sends the JSON, or 304 if the browser has it already. */
+    /** Sends the JSON, or 304 if the browser's ETag matches. */
     static void state(StaplerRequest2 request, StaplerResponse2 response, String json) throws IOException {
         String tag = PageBody.tag(json);
         response.setHeader("ETag", tag);
@@ -73,7 +72,7 @@ public abstract class ReleasesPage implements StaplerProxy {
         send(response, HttpServletResponse.SC_OK, "application/json", json);
     }
 
-    /** The confirmation of a command; empty if the command is not possible now. */
+    /** Renders the confirmation form of a command. Empty if the release is not found or the user may not control it. */
     public String confirmation(StaplerRequest2 request) {
         return find(request.getParameter("release"))
                 .filter(this::mayControl)
@@ -88,7 +87,7 @@ public abstract class ReleasesPage implements StaplerProxy {
     }
 
     /**
-     * Carries a command out: {@code pause}, {@code resume}, {@code next}, {@code promote-now}, {@code roll-back-now},
+     * Executes a command: {@code pause}, {@code resume}, {@code next}, {@code promote-now}, {@code roll-back-now} or
      * {@code abort}.
      */
     @POST

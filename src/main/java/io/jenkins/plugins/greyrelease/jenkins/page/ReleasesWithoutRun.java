@@ -16,13 +16,13 @@ import java.util.Optional;
 import jenkins.model.Jenkins;
 
 /**
- * Shows releases that go on although their run has ended or was deleted, and links to all others. The permissions are
- * those of the job; if the job was deleted, only administrators may see and control its releases.
+ * Shows releases that continue after their run has ended or was deleted, and links to all other releases. The job's
+ * permissions apply. If the job was deleted, only administrators may view and control its releases.
  */
 @Extension
 public class ReleasesWithoutRun extends ReleasesPage implements RootAction {
 
-    /** In the side panel only while there is a release to show. */
+    /** Shows the side panel link only while there is a release to show. */
     @Override
     public String getIconFileName() {
         return managedReleases().isEmpty() ? null : "symbol-grey-release plugin-grey-release";
@@ -86,7 +86,7 @@ public class ReleasesWithoutRun extends ReleasesPage implements RootAction {
                 .hasPermission(Jenkins.ADMINISTER));
     }
 
-    /** The job, read without a permission check: callers check permissions afterwards. */
+    /** Looks up the job as SYSTEM. Callers check permissions afterwards. */
     private static Optional<Job<?, ?>> job(ManagedRelease managed) {
         try (ACLContext system = ACL.as2(ACL.SYSTEM2)) {
             Job<?, ?> job = Jenkins.get().getItemByFullName(RunNames.job(managed.runId()), Job.class);

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** Names and URLs of runs, from their ids {@code folder/job#12}. */
+/** Derives display names and URLs from run IDs such as {@code folder/job#12}. */
 final class RunNames {
     private RunNames() {}
 
@@ -14,29 +14,28 @@ final class RunNames {
         return run.substring(0, Math.max(0, run.lastIndexOf('#')));
     }
 
-    /** A link to the run, relative to a page right below the root. */
+    /** A link to the run, relative to a top-level page. */
     static PageLink pointer(String run) {
         return new PageLink("", name(run), ".." + url(run));
     }
 
-    /** A link to the page with the run's releases, relative to a page right below the root. */
+    /** A link to the run's release page, relative to a top-level page. */
     static PageLink page(String app, String run) {
         return new PageLink(app, name(run), ".." + url(run) + "grey-release/");
     }
 
-    /** {@code folder » job #12}. */
+    /** Returns a display name such as {@code folder » job #12}. */
     static String name(String run) {
         return job(run).replace("/", " » ") + " #" + number(run);
     }
 
-    /** From the root, with a slash at both ends. */
+    /** Returns the run's path from the Jenkins root, with a leading and a trailing slash. */
     static String url(String run) {
         return Arrays.stream(job(run).split("/"))
                         .map(part -> "/job/" + encoded(part))
                         .collect(Collectors.joining()) + "/" + number(run) + "/";
     }
 
-    /** The number of the run in its job. */
     static String number(String run) {
         return run.substring(run.lastIndexOf('#') + 1);
     }

@@ -15,7 +15,7 @@ import io.jenkins.plugins.greyrelease.jenkins.release.ReleaseManager;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 
-/** "Grey release" on a run: the present state or the history of its releases. */
+/** The "Grey release" page of a run, with the current state or the history of its releases. */
 public class RunPage extends ReleasesPage implements Action {
     private final Run<?, ?> run;
 
@@ -23,7 +23,7 @@ public class RunPage extends ReleasesPage implements Action {
         this.run = run;
     }
 
-    /** The run; for the page's frame. */
+    /** Used by the page layout. */
     public Run<?, ?> getRun() {
         return run;
     }
@@ -43,7 +43,9 @@ public class RunPage extends ReleasesPage implements Action {
         return "grey-release";
     }
 
-    /** What the run's own page shows: each release in two lines; empty without the permission. */
+    /**
+     * Renders a two-line summary of each release for the run's main page. Empty if the user lacks the View permission.
+     */
     public String glance() {
         if (!run.getParent().hasPermission(GreyPermissions.VIEW)) {
             return "";

@@ -8,10 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Caches the last survey of the fleet for all viewers of a page. Starts a new one when somebody opens the page and the
- * last one is old, and never two at once, so that reloading the page does not cause more calls.
+ * Caches the last survey (a query of the whole fleet) for all viewers of a page. A new survey starts when a user opens
+ * the page after the cache has expired. Only one runs at a time, so reloading the page causes no extra API calls.
  *
- * <p>Thread-safe, never blocks.
+ * <p>Thread-safe and non-blocking.
  */
 final class Surveys<T> {
     private final Supplier<CompletableFuture<T>> surveys;
@@ -21,23 +21,23 @@ final class Surveys<T> {
     private Duration ended;
 
     /**
-     * What the page can show now.
+     * The cached state that the page displays.
      *
-     * @param report of the last survey; empty: there was none yet
-     * @param at when that survey ended, by the wall clock
-     * @param problem why the last survey failed; empty: it did not
-     * @param running whether a survey is under way
+     * @param report the result of the last successful survey; empty if there has been none
+     * @param at the wall-clock time at which that survey ended
+     * @param problem the error of the last survey; empty if it succeeded
+     * @param running whether a survey is in progress
      */
     record Look<T>(Optional<T> report, Optional<Instant> at, String problem, boolean running) {}
 
-    /** @param fresh how long a survey is used */
+    /** @param fresh how long a result is cached */
     Surveys(Supplier<CompletableFuture<T>> surveys, Scheduler scheduler, Duration fresh) {
         this.surveys = surveys;
         this.fresh = fresh;
         this.scheduler = scheduler;
     }
 
-    /** Returns the present state, and starts a new survey if the last one is old. */
+    /** Returns the cached state, and starts a new survey if it has expired. */
     Look<T> look() {
         synchronized (this) {
             boolean known = ended != null && scheduler.elapsed().minus(ended).compareTo(fresh) < 0;
@@ -50,7 +50,7 @@ final class Surveys<T> {
         try {
             survey = surveys.get();
         } catch (RuntimeException e) {
-            // for example a mistake in the fleet's configuration: the page shows it
+            // for example an invalid fleet configuration; the page shows the error
             survey = CompletableFuture.failedFuture(e);
         }
         survey.whenComplete(this::ended);

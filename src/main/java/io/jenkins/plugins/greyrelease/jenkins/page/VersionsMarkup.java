@@ -21,14 +21,14 @@ import io.jenkins.plugins.greyrelease.jenkins.release.VersionsInService.Place;
 import j2html.tags.ContainerTag;
 import j2html.tags.DomContent;
 
-/** Which version runs where, as a table. */
+/** Renders a table of which version runs in which cluster. */
 final class VersionsMarkup {
     private VersionsMarkup() {}
 
     /**
-     * The table; empty if nothing is known.
+     * Renders the table, or an empty string if no version is known.
      *
-     * @param job the job's full name, on whose page it stands: links to its runs are relative to that
+     * @param job the full name of the job whose page shows the table; links to runs are relative to that page
      */
     static String of(VersionsInService versions, String job, PageReader reader) {
         if (versions.places().isEmpty()) {

@@ -4,13 +4,12 @@ import io.jenkins.plugins.greyrelease.jenkins.reader.PageReader;
 import java.util.Set;
 
 /**
- * What the page has to know about the current user.
+ * The data about the current user that is needed to render a page.
  *
- * @param steerable ids of the releases that the user may control
- * @param crumbField name of the form field with Jenkins' CSRF crumb; empty: none is needed
- * @param crumb its value
- * @param reader language and time zone
- * @param everything whether to draw all clusters, not only the most important ones
+ * @param steerable the IDs of the releases that the user may control
+ * @param crumbField the name of the form field for the CSRF crumb; empty if no crumb is needed
+ * @param reader the language and time zone
+ * @param everything whether to chart all clusters instead of only the most important ones
  */
 record Viewer(Set<String> steerable, String crumbField, String crumb, PageReader reader, boolean everything) {
     Viewer {

@@ -1,2 +1,2 @@
-/** Pages that show and control releases: of a run, of a job, and of the whole controller. */
+/** Pages that show and control the releases of a run, a job or the whole controller. */
 package io.jenkins.plugins.greyrelease.jenkins.page;

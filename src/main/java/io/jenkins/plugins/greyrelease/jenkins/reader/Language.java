@@ -17,12 +17,12 @@ import org.jvnet.localizer.LocaleProvider;
 import org.kohsuke.stapler.Stapler;
 
 /**
- * The language of a page. The catalog of a language has a translation for the code of each {@link Message}. Text
- * without a code is looked up in {@code sentences.yaml} first. What is in neither stays English.
+ * The language of a page. Its catalog maps each {@link Message} code to a translation. For text without a code, the
+ * code is first looked up in {@code sentences.yaml}. Text that is in neither file stays in English.
  */
 public final class Language {
 
-    /** As the program writes it. */
+    /** The source language, which needs no catalog. */
     public static final Language ENGLISH = new Language(Map.of(), Map.of(), missing -> {});
 
     private final Map<String, String> texts;
@@ -39,22 +39,22 @@ public final class Language {
         this.missing = missing;
     }
 
-    /** Simplified Chinese, read when somebody needs it. */
+    /** Lazy holder for Simplified Chinese. */
     private static final class Chinese {
         static final Language LANGUAGE = new Language(catalog("zh_CN"), catalog("sentences"), missing -> {});
     }
 
-    /** The language that the browser of the current request asks for; English without a request. */
+    /** Returns the language of the current request's locale, or English outside a request. */
     public static Language current() {
         return Stapler.getCurrentRequest2() == null ? ENGLISH : of(LocaleProvider.getLocale());
     }
 
-    /** As Jenkins chooses its own texts: English where there is no catalog. */
+    /** Falls back to English if the locale has no catalog, as Jenkins does for its own texts. */
     static Language of(Locale locale) {
         return locale.getLanguage().equals("zh") && locale.getCountry().equals("CN") ? Chinese.LANGUAGE : ENGLISH;
     }
 
-    /** Reads a YAML file of this package. */
+    /** Reads a YAML resource of this package. */
     static Map<String, String> catalog(String name) {
         try (InputStream file = Language.class.getResourceAsStream(name + ".yaml")) {
             Map<String, String> texts = new LinkedHashMap<>();

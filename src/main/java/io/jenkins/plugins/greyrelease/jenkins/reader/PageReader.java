@@ -11,21 +11,21 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Who reads a page. */
+/** The language and time zone of the user who views a page. */
 public record PageReader(Language language, ZoneId zone) {
-    /** Who has sent the current request. */
+    /** Returns the settings of the user who sent the current request. */
     public static PageReader current() {
         return new PageReader(Language.current(), UserZone.current());
     }
 
     /**
-     * The page for this reader: in the reader's language, with times by the reader's clock.
+     * Renders a page in the user's language and time zone.
      *
-     * @param html renders the page, with {@link Message#say} for its texts; names and what people have typed stand in
-     *     {@code <code>} or in elements with {@code translate="no"}
+     * @param html renders the page, using {@link Message#say} for its texts; names and user input must be inside
+     *     {@code <code>} or an element with {@code translate="no"}
      */
     public String page(Supplier<String> html) {
-        // many rows of a table say the same
+        // cache translations, because many table rows repeat the same text
         Map<Message, String> messages = new HashMap<>();
         Map<String, String> known = new HashMap<>();
         return PageTranslation.of(
@@ -37,12 +37,12 @@ public record PageReader(Language language, ZoneId zone) {
         return LocalTimes.in(zone, language.of(english));
     }
 
-    /** A time on the reader's clock. */
+    /** Formats a time in the user's time zone. */
     public String shown(Instant at) {
         return LocalTimes.shown(zone, at);
     }
 
-    /** The same for a page. */
+    /** Renders a time element in the user's time zone. */
     public ContainerTag<?> moment(Instant at) {
         return time(shown(at)).attr("datetime", at.toString());
     }

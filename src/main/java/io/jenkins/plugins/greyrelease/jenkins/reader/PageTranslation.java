@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Applies a function to the texts of a page, for local times and for stored texts that have no code. Leaves names and
- * what people have typed alone: they stand in {@code <code>} or in an element with {@code translate="no"}.
+ * Applies a function to the text of an HTML page, to localize times and stored texts that have no message code. Skips
+ * names and user input, which are inside {@code <code>} or an element with {@code translate="no"}.
  */
 final class PageTranslation {
     private static final Pattern PART = Pattern.compile("<(/?)([a-zA-Z0-9]+)([^>]*)>|[^<]+");
@@ -19,7 +19,9 @@ final class PageTranslation {
 
     private final UnaryOperator<String> words;
     private final StringBuilder page = new StringBuilder();
-    /** The element that is left alone, and how many of its name are open in it; empty: none. */
+    /**
+     * The tag name of the element being skipped, or empty if none. The next field counts nested elements of that name.
+     */
     private String alone = "";
 
     private int open;
@@ -31,8 +33,8 @@ final class PageTranslation {
     /**
      * Translates a page.
      *
-     * @param html well-formed, as our own pages are
-     * @param words translates one text
+     * @param html must be well-formed, as this plugin's pages are
+     * @param words translates one string
      */
     static String of(String html, UnaryOperator<String> words) {
         PageTranslation all = new PageTranslation(words);

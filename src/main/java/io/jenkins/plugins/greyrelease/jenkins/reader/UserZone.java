@@ -10,12 +10,12 @@ import org.jenkinsci.plugins.structs.describable.DescribableModel;
 
 /** The time zone of the current user. */
 public final class UserZone {
-    /** Plugins may not use this class, so its value is read by name, as Configuration as Code does. */
+    /** This class is restricted to Jenkins core, so its value is read by name, as Configuration as Code does. */
     private static final String PROPERTY = "hudson.model.TimeZoneProperty";
 
     private UserZone() {}
 
-    /** The zone that the current user has chosen in Jenkins, or that of the controller. */
+    /** Returns the time zone that the current user has set in Jenkins, or the controller's time zone. */
     public static ZoneId current() {
         return named(Optional.ofNullable(User.current())
                 .flatMap(user -> user.getProperties().values().stream()
@@ -30,7 +30,7 @@ public final class UserZone {
                 DescribableModel.uninstantiate2_(property).getArguments().get("timeZoneName"), "");
     }
 
-    /** @param id as Java's {@link TimeZone} names it; an unknown one counts as none */
+    /** @param id a {@link TimeZone} ID; an unknown ID selects the controller's time zone */
     static ZoneId named(String id) {
         TimeZone zone = TimeZone.getTimeZone(id);
         return zone.getID().equals(id) ? zone.toZoneId() : ZoneId.systemDefault();

@@ -18,14 +18,14 @@ import java.util.logging.Logger;
 import jenkins.agents.ControllerToAgentFileCallable;
 
 /**
- * Reads the newest commits of each checkout while its agent exists: when an approval needs the authors, the agent may
- * be gone.
+ * Reads the latest commits at checkout time, because the agent may no longer exist when an approval needs the commit
+ * authors.
  */
 @Extension
 public class CheckoutWatch extends SCMListener {
     private static final Logger LOGGER = Logger.getLogger(CheckoutWatch.class.getName());
 
-    /** Problems here do not fail the run: the approval then says that the authors are unknown. */
+    /** A failure does not fail the run. The approval then reports that the authors are unknown. */
     @Override
     public void onCheckout(
             Run<?, ?> run,
@@ -46,7 +46,7 @@ public class CheckoutWatch extends SCMListener {
         }
     }
 
-    /** What is done on the agent. */
+    /** Reads the commits on the agent. */
     private record Reading() implements ControllerToAgentFileCallable<List<CommitHistory>> {
         private static final long serialVersionUID = 1L;
 

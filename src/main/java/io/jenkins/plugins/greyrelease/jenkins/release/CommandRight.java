@@ -17,13 +17,13 @@ import jenkins.model.Jenkins;
 import org.springframework.security.core.AuthenticationException;
 
 /**
- * Whether a run may run commands in pods. Runs themselves mostly act as SYSTEM, which may do everything; so the people
- * count who started it.
+ * Decides whether a run may execute commands in pods. Most runs execute as SYSTEM, which has every permission, so the
+ * permissions of the users who started the run are checked instead.
  */
 public final class CommandRight {
     private static final Logger LOGGER = Logger.getLogger(CommandRight.class.getName());
 
-    /** By name, because the plugin with the step {@code build} need not be installed. */
+    /** Referenced by name, because the plugin that provides the {@code build} step may not be installed. */
     static final String BUILD_STEP = "org.jenkinsci.plugins.workflow.support.steps.build.BuildUpstreamCause";
 
     /** Jenkins' own limit for chains of upstream runs. */
@@ -32,15 +32,15 @@ public final class CommandRight {
     /**
      * A cause of a run.
      *
-     * @param type the name of its class
-     * @param user who started the run by hand; null: this cause is not a user
-     * @param upstream the causes of the upstream run, if this cause is one
+     * @param type the class name of the cause
+     * @param user the user who started the run manually; null for other causes
+     * @param upstream the causes of the upstream run, if this is an upstream cause
      */
     record Origin(String type, String user, Supplier<List<Origin>> upstream) {}
 
     private CommandRight() {}
 
-    /** Why it may not; empty: it may. */
+    /** Returns the reason why the run may not execute commands, or empty if it may. */
     public static Optional<String> problem(Run<?, ?> run) {
         if (!Jenkins.get().isUseSecurity()) {
             return Optional.empty();
@@ -48,7 +48,7 @@ public final class CommandRight {
         return problem(people(origins(run.getCauses()), MAX_DEPTH), person -> mayExec(run, person));
     }
 
-    /** Everybody who started it must have the permission. */
+    /** Every user who started the run must have the permission. */
     static Optional<String> problem(List<String> people, Predicate<String> mayExec) {
         String needed = "the permission Grey Release / Exec on this job is needed to run commands in pods";
         if (people.isEmpty()) {
@@ -64,8 +64,9 @@ public final class CommandRight {
     }
 
     /**
-     * The people who started a run, by hand or through the step {@code build}. Other upstream causes do not count: the
-     * author of a job can subscribe it to any other job with an upstream trigger, without the starter's consent.
+     * Returns the users who started a run, manually or through the {@code build} step. Other upstream causes are
+     * ignored, because a job's author can add an upstream trigger on any other job without the consent of the user who
+     * starts that job.
      */
     static List<String> people(List<Origin> origins, int depth) {
         List<String> people = new ArrayList<>();
@@ -88,7 +89,10 @@ public final class CommandRight {
                 .toList();
     }
 
-    /** A cause has copies of the upstream run's causes, but Jenkins drops the subclass of nested upstream causes. */
+    /**
+     * An upstream cause holds copies of the upstream run's causes, but Jenkins drops the subclass of nested upstream
+     * causes.
+     */
     private static List<Cause> causesOf(Cause.UpstreamCause upstream) {
         List<Cause> copies = upstream.getUpstreamCauses();
         if (copies.stream().noneMatch(Cause.UpstreamCause.class::isInstance)) {

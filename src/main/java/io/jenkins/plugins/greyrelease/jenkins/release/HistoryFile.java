@@ -16,15 +16,15 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Stores a release's timeline as a JSON file in the directory of its run, and is deleted with it. Unknown fields are
- * ignored, and fields that an older version did not write are empty.
+ * Stores a release's timeline as a JSON file in the run's directory, so that it is deleted with the run. Unknown fields
+ * are ignored, and fields that an older version did not write are empty.
  */
 final class HistoryFile implements TimelineRecorder.Archive {
     private static final Logger LOGGER = Logger.getLogger(HistoryFile.class.getName());
 
     private final Supplier<Optional<Path>> place;
 
-    /** @param place the file; empty if the run is gone */
+    /** @param place supplies the file, or empty if the run no longer exists */
     HistoryFile(Supplier<Optional<Path>> place) {
         this.place = place;
     }

@@ -14,14 +14,14 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Finds the commit that an image was built from, by the label that {@code buildImage} and other tools write. Calls the
- * configured registries and blocks.
+ * Finds the commit that an image was built from, using the label that {@code buildImage} and other tools write. Makes
+ * blocking calls to the configured registries.
  */
 public record ImageRevisions(Registries registries) implements Function<String, Optional<String>> {
     private static final Logger LOGGER = Logger.getLogger(ImageRevisions.class.getName());
     private static final int PATIENCE_SECONDS = 20;
 
-    /** @return empty: the image has no such label, or cannot be read */
+    /** Returns empty if the image has no such label or cannot be read. */
     @Override
     public Optional<String> apply(String image) {
         if (image.isEmpty()) {

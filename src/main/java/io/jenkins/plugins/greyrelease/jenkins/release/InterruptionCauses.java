@@ -6,14 +6,14 @@ import java.util.stream.Collectors;
 import jenkins.model.CauseOfInterruption;
 import jenkins.model.CauseOfInterruption.UserInterruption;
 
-/** Describes who or what stops a run, for a text after "stopped by". */
+/** Describes the cause of a run's interruption, for use after "stopped by". */
 public final class InterruptionCauses {
     private InterruptionCauses() {}
 
     /**
-     * A user's id, or a noun for another cause.
+     * Returns a user ID, or a noun phrase for any other cause.
      *
-     * @param otherwise the text if there is no cause
+     * @param otherwise the text to return if there is no cause
      */
     public static String words(Collection<CauseOfInterruption> causes, String otherwise) {
         return causes.isEmpty()
@@ -21,7 +21,7 @@ public final class InterruptionCauses {
                 : causes.stream().map(InterruptionCauses::words).collect(Collectors.joining(", "));
     }
 
-    /** The same as a whole sentence. */
+    /** Describes the causes as a full sentence. */
     public static String sentence(Collection<CauseOfInterruption> causes, String otherwise) {
         return causes.isEmpty()
                 ? otherwise

@@ -15,8 +15,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Stores in a file of each job which version its releases left in which cluster. Builds may be deleted while their
- * versions still run. Thread-safe.
+ * Stores which version a job's releases left in each cluster. The file is in the job's directory, because builds may be
+ * deleted while their versions are still running. Thread-safe.
  */
 public final class JobLedger {
     private static final Logger LOGGER = Logger.getLogger(JobLedger.class.getName());
@@ -26,15 +26,16 @@ public final class JobLedger {
     private final Function<String, List<Revision>> revisions;
 
     /**
-     * @param jobDirectory of the job that a run belongs to, by {@code Run.getExternalizableId()}; empty if it is gone
-     * @param revisions the commits behind a run's release, by the same id
+     * @param jobDirectory maps a {@code Run.getExternalizableId()} to the job's directory; empty if the job no longer
+     *     exists
+     * @param revisions maps the same ID to the commits that the run released
      */
     JobLedger(Function<String, Optional<File>> jobDirectory, Function<String, List<Revision>> revisions) {
         this.jobDirectory = jobDirectory;
         this.revisions = revisions;
     }
 
-    /** Whether a job has such a file. Reads the disk, but is cheap. */
+    /** Whether a job has a ledger file. Accesses the disk, but is cheap. */
     public static boolean has(File jobDirectory) {
         return new File(jobDirectory, NAME).isFile();
     }
@@ -66,7 +67,7 @@ public final class JobLedger {
                 .isPresent();
     }
 
-    /** Notes the end of a release. Never fails: a problem with the summary must not fail the release. */
+    /** Records the end of a release. Never throws, because a problem with the summary must not fail the release. */
     synchronized void note(SavedUndertaking ended) {
         Optional<File> job = jobDirectory.apply(ended.run).filter(File::isDirectory);
         if (job.isEmpty()) {

@@ -6,7 +6,7 @@ import io.jenkins.plugins.greyrelease.manifest.ManifestJson;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Maps of plain values as JSON text. */
+/** Converts maps of plain values to and from JSON. */
 final class JsonMaps {
     private static final TypeReference<LinkedHashMap<String, Object>> MAP = new TypeReference<>() {};
 
@@ -20,7 +20,7 @@ final class JsonMaps {
         }
     }
 
-    /** An empty map for null. */
+    /** Returns an empty map for null. */
     static Map<String, Object> read(String text) {
         if (text == null) {
             return Map.of();

@@ -20,9 +20,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Stores the ties of runs to other systems as JSON files, one each, until everything is sent.
+ * Stores the links between runs and external systems, one JSON file per link, until all updates have been sent.
  *
- * @param <L> a tie
+ * @param <L> the link type
  */
 final class LinkFiles<L> implements LinkStore<L> {
     private static final Logger LOGGER = Logger.getLogger(LinkFiles.class.getName());
@@ -38,13 +38,13 @@ final class LinkFiles<L> implements LinkStore<L> {
         this.name = name;
     }
 
-    /** Those to change tickets. */
+    /** Creates the store for links to change tickets. */
     static LinkFiles<TicketLink> ofTickets(Path home) {
         return new LinkFiles<>(
                 home.resolve("grey-release-tickets"), TicketLink.class, link -> link.run() + "\n" + link.issue());
     }
 
-    /** Those to commits in GitLab. */
+    /** Creates the store for links to GitLab commits. */
     static LinkFiles<CommitLink> ofCommits(Path home) {
         return new LinkFiles<>(
                 home.resolve("grey-release-commits"),
@@ -81,7 +81,7 @@ final class LinkFiles<L> implements LinkStore<L> {
         }
     }
 
-    /** A file that cannot be read stays where it is and is logged. */
+    /** Logs unreadable files and leaves them in place. */
     @Override
     public List<L> open() {
         File[] files = directory.toFile().listFiles((dir, name) -> name.endsWith(ENDING));

@@ -18,14 +18,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One release of the controller, from the moment when a step begins it until its end. What to release is on disk before
- * anything is changed, and the release goes to its end whether the run still waits for it or not. Thread-safe.
+ * One release owned by the controller, from the step that starts it to its end. The request is saved to disk before
+ * anything is changed, and the release runs to completion even if the run stops waiting for it. Thread-safe.
  */
 public final class ManagedRelease {
-    /**
-     * How long to wait before trying again if the release cannot go on, for example because a cluster is no longer
-     * configured.
-     */
+    /** The retry interval when the release cannot continue, for example because a cluster is no longer configured. */
     private static final Duration AGAIN = Duration.ofMinutes(1);
 
     private final SavedUndertaking saved;
@@ -46,12 +43,12 @@ public final class ManagedRelease {
         outcome().ifPresent(attendance::ended);
     }
 
-    /** Unique in the controller; letters and digits. */
+    /** An alphanumeric ID that is unique within the controller. */
     public String id() {
         return saved.id;
     }
 
-    /** The run that began it, as {@code Run.getExternalizableId()}. */
+    /** The {@code Run.getExternalizableId()} of the run that started the release. */
     public String runId() {
         return saved.run;
     }
@@ -61,65 +58,62 @@ public final class ManagedRelease {
         return saved.step;
     }
 
-    /** The app. */
     public String app() {
         return saved.app;
     }
 
-    /** The app's namespace. */
     public String namespace() {
         return saved.namespace;
     }
 
-    /** Namespace and name of the app. */
     String appId() {
         return saved.namespace + "/" + saved.app;
     }
 
-    /** The clusters by name, in order; before they are chosen, as the step names them. */
+    /** Returns the cluster names in order, or the step's selectors if they have not been resolved yet. */
     public List<String> clusters() {
         synchronized (saved) {
             return saved.clusters();
         }
     }
 
-    /** When the step began it. */
+    /** When the step started the release. */
     public Instant begun() {
         return Instant.parse(saved.begun);
     }
 
-    /** The release while this process carries it out; empty before that and after its end. */
+    /** Returns the release while this process runs it. Empty before it starts and after it ends. */
     public Optional<Release> release() {
         ReleaseRun running = run;
         return outcome().isPresent() || running == null ? Optional.empty() : Optional.ofNullable(running.release());
     }
 
     /**
-     * Completes with the release as soon as a batch serves in this process and its check begins; null if the release
-     * has another id.
+     * Returns a future that completes with the release when the first batch check starts in this process. Returns null
+     * if the release has a different ID.
      */
     CompletableFuture<Release> underWay(String release) {
         return release.equals(saved.release) ? underWay : null;
     }
 
-    /** Its history for the charts. */
+    /** The timeline for the charts. */
     public TimelineRecorder history() {
         return history;
     }
 
-    /** How it ended; empty while it has not. */
+    /** Empty until the release has ended. */
     public Optional<StepOutcome> outcome() {
         synchronized (saved) {
             return saved.ended == null ? Optional.empty() : Optional.of(saved.outcome());
         }
     }
 
-    /** Whether it is under way and its run is gone. */
+    /** Whether the release is still in progress although its run has ended or was deleted. */
     public boolean withoutRun() {
         return outcome().isEmpty() && attendance.forsaken();
     }
 
-    /** What it does now, a line for each cluster. */
+    /** Describes the current activity, one line per cluster. */
     public String status() {
         if (outcome().isPresent()) {
             return "ended";
@@ -128,10 +122,10 @@ public final class ManagedRelease {
     }
 
     /**
-     * Carries out an operator's command.
+     * Executes an operator's command.
      *
-     * @param by who gives the command
-     * @return what will happen; fails with the reason why not
+     * @param by the user who issued the command
+     * @return a description of what will happen; fails with the reason if the command is rejected
      */
     public CompletableFuture<String> command(Release.Command command, String by) {
         if (command == Release.Command.ABORT) {
@@ -155,7 +149,8 @@ public final class ManagedRelease {
     }
 
     /**
-     * Notes that the run has stored this release's id: a step of that run without an id then wants another release.
+     * Records that the run has stored this release's ID. From then on, a step of that run without an ID requests a new
+     * release.
      */
     public void known() {
         synchronized (saved) {
@@ -167,7 +162,8 @@ public final class ManagedRelease {
     }
 
     /**
-     * Begins the release, or continues it after a restart. Completes when the engine has started it, or could not yet.
+     * Starts the release, or resumes it after a restart. Completes when the attempt to start it has succeeded or
+     * failed.
      */
     CompletableFuture<Void> start() {
         CompletableFuture<Void> done = new CompletableFuture<>();
@@ -186,9 +182,7 @@ public final class ManagedRelease {
         return done;
     }
 
-    /**
-     * Ends the release if it has not begun in any cluster. Otherwise tries again until a person has solved the problem.
-     */
+    /** Ends the release if it has not started in any cluster. Otherwise retries until a user has fixed the problem. */
     private void cannot(String why) {
         if (saved.release == null) {
             end(new StepOutcome(Status.REFUSED, why, Map.of()));
@@ -245,13 +239,13 @@ public final class ManagedRelease {
     }
 
     private void released(StepOutcome end) {
-        // a result with clusters: the release was refused after it had begun, but before anything was changed
+        // if the result lists clusters, the release was rejected after it had started but before anything was changed
         boolean untouched = end.result().get("clusters") instanceof List<?> clusters && !clusters.isEmpty();
         boolean refusedInTheMiddle = end.status() == Status.REFUSED && saved.release != null && !untouched;
         end(refusedInTheMiddle ? new StepOutcome(Status.OPEN, end.reason(), end.result(), false) : end);
     }
 
-    /** Stores the end. Does nothing while the process stops: the next process continues the release. */
+    /** Stores the outcome. Does nothing during shutdown, because the next process resumes the release. */
     private void end(StepOutcome end) {
         synchronized (saved) {
             if (closing || saved.ended != null) {
@@ -271,7 +265,7 @@ public final class ManagedRelease {
         attendance.ended(end);
     }
 
-    /** Stops the release as {@code onAbort} says. Does nothing if it was stopped before. Does not wait. */
+    /** Stops the release according to {@code onAbort}, without waiting. Does nothing if it has already been stopped. */
     void abort(String by) {
         ReleaseRun running;
         synchronized (saved) {
@@ -287,7 +281,7 @@ public final class ManagedRelease {
         }
     }
 
-    /** Called when the run is gone: stops the release, which goes to its safe end. */
+    /** Called when the run has ended or was deleted. Aborts the release, which then proceeds to a safe state. */
     void forsake() {
         if (outcome().isEmpty()) {
             String why = "run " + runId() + " has ended without it";
@@ -304,7 +298,7 @@ public final class ManagedRelease {
         save();
     }
 
-    /** Called when the process stops: stops driving the release and leaves its file as it is. */
+    /** Called on shutdown. Stops reconciling the release and leaves its file unchanged. */
     void letGo() {
         closing = true;
         release().ifPresent(Release::detach);

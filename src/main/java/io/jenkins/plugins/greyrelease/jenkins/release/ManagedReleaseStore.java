@@ -7,7 +7,7 @@ import java.util.List;
 interface ManagedReleaseStore {
 
     /**
-     * Saves a release; one that has ended is saved with its run.
+     * Saves a release. An ended release is saved with its run.
      *
      * @throws java.io.UncheckedIOException if it cannot be written
      */

@@ -16,10 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** All releases of a controller: those under way in memory, ended ones on disk. Thread-safe. */
+/**
+ * All releases of a controller. Releases in progress are held in memory, and ended ones are read from disk.
+ * Thread-safe.
+ */
 final class ManagedReleases {
     private static final int ID_LENGTH = 16;
-    /** Appended to the names of deleted jobs; Jenkins allows no brackets in job names. */
+    /** Appended to the names of deleted jobs. It cannot collide, because Jenkins allows no brackets in job names. */
     static final String DELETED = " [deleted]";
 
     private final ReleaseServices setting;
@@ -27,8 +30,8 @@ final class ManagedReleases {
     private final Function<String, StepSpec> steps;
     private final Map<String, ManagedRelease> known = new LinkedHashMap<>();
     /**
-     * By app, when the last waiting release has started. Releases of an app start in order after a restart, so that one
-     * that supersedes another finds it under way.
+     * For each app, a future that completes when its last queued release has started. After a restart, the releases of
+     * an app start in order, so that a superseding release finds its predecessor in progress.
      */
     private final Map<String, CompletableFuture<Void>> turns = new TreeMap<>();
 
@@ -45,13 +48,13 @@ final class ManagedReleases {
     }
 
     /**
-     * Begins a release for a step. A step that comes back after a restart gets its earlier release: by its id or, if
-     * the controller died before the run had stored that, because the same run has the same arguments.
+     * Starts a release for a step, or reattaches a step that resumes after a restart. The earlier release is found by
+     * ID. If the controller crashed before the run stored the ID, it is found by run and arguments.
      *
-     * @param id of the managed release, if the step has stored one; null otherwise
-     * @param run as {@code Run.getExternalizableId()}
-     * @return at once; everything else happens later
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @param id the ID of the managed release if the step has stored one, otherwise null
+     * @param run the {@code Run.getExternalizableId()}
+     * @return the release, immediately; it runs asynchronously
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all invalid arguments
      */
     ManagedRelease attend(String id, String run, StepSpec step, Map<String, Object> given, RunCallbacks callbacks) {
         ReleaseRequest request = ReleaseRequest.of(step, given);
@@ -92,8 +95,8 @@ final class ManagedReleases {
     }
 
     /**
-     * Loads what the previous process left. Every method calls this first, since runs, pages and ends of runs come back
-     * in any order. {@link #resume} starts the loaded releases.
+     * Loads the releases that the previous process left. Every method calls this first, because resumed steps, page
+     * requests and run completions can arrive in any order. {@link #resume} starts the loaded releases.
      */
     private void read() {
         if (read) {
@@ -103,7 +106,7 @@ final class ManagedReleases {
         for (SavedUndertaking saved : setting.store().open()) {
             ManagedRelease managed = of(saved);
             known.put(saved.id, managed);
-            // one that has changed nothing yet must not begin if its run is gone
+            // a release that has not changed anything yet must not start if its run no longer exists
             turn(managed, turns.getOrDefault(managed.appId(), saved.release == null ? resumed : loaded));
         }
     }
@@ -112,7 +115,7 @@ final class ManagedReleases {
         turns.put(managed.appId(), before.thenComposeAsync(done -> managed.start(), setting.scheduler()));
     }
 
-    /** Starts a release: at once, or after older ones of the same app that have not started yet. */
+    /** Starts a release immediately, or queues it behind older releases of the same app that have not started yet. */
     private void begin(ManagedRelease managed) {
         synchronized (known) {
             CompletableFuture<Void> before = turns.get(managed.appId());
@@ -146,17 +149,17 @@ final class ManagedReleases {
     }
 
     /**
-     * Continues all releases that had not ended when the controller stopped. Call it when all jobs are loaded; a second
-     * call does nothing.
+     * Resumes all releases that had not ended when the controller stopped. Call this after all jobs are loaded. A
+     * second call does nothing.
      *
-     * @param alive whether a run still exists and will come back to wait
+     * @param alive tests whether a run still exists and will reattach
      */
     void resume(Predicate<String> alive) {
         if (resumed.isDone()) {
             return;
         }
         List<ManagedRelease> left = all();
-        // Jenkins may need seconds until it knows the runs; releases in the middle of a batch do not wait for that
+        // Jenkins may take seconds to load the runs; releases in the middle of a batch do not wait for that
         loaded.complete(null);
         left.stream()
                 .filter(each -> !each.attendance().attended() && !alive.test(each.runId()))
@@ -165,9 +168,9 @@ final class ManagedReleases {
     }
 
     /**
-     * Called when a run has ended or was deleted: its releases go to a safe end without it.
+     * Called when a run has ended or was deleted. Its releases proceed to a safe state without it.
      *
-     * @return those that have not ended yet
+     * @return the run's releases that have not ended yet
      */
     List<ManagedRelease> gone(String run) {
         List<ManagedRelease> left = all().stream()
@@ -182,14 +185,14 @@ final class ManagedReleases {
         return left;
     }
 
-    /** Removes releases that ended after their run: they are on disk, and no step will look for them here. */
+    /** Evicts releases that ended after their run. They are on disk, and no step will look them up here. */
     private void forget() {
         known.values()
                 .removeIf(
                         each -> each.outcome().isPresent() && each.attendance().forsaken());
     }
 
-    /** Called when a job was renamed. The ids of its runs began with {@code from} and now begin with {@code to}. */
+    /** Called when a job was renamed. Replaces the run ID prefix {@code from} with {@code to}. */
     void renamed(String from, String to) {
         all().stream()
                 .filter(each -> each.runId().startsWith(from))
@@ -197,21 +200,22 @@ final class ManagedReleases {
     }
 
     /**
-     * Called when a job was deleted: its releases go to a safe end, and a new job of the same name does not get them.
+     * Called when a job was deleted. Its releases proceed to a safe state, and a new job of the same name does not
+     * inherit them.
      */
     void deleted(String job) {
         all().stream().filter(each -> each.runId().startsWith(job + "#")).forEach(ManagedRelease::forsake);
         disown(job);
     }
 
-    /** Called when a job is created: releases without a run under its name belong to an earlier job. */
+    /** Called when a job is created. Orphaned releases under its name belong to an earlier job. */
     void disown(String job) {
         all().stream()
                 .filter(each -> each.runId().startsWith(job + "#") && each.withoutRun())
                 .forEach(each -> each.renamed(job + DELETED + each.runId().substring(job.length())));
     }
 
-    /** Called when the process stops. */
+    /** Called on shutdown. */
     void letGo() {
         hasLetGo = true;
         all().forEach(ManagedRelease::letGo);
@@ -230,8 +234,8 @@ final class ManagedReleases {
     }
 
     /**
-     * A release under way, but only if this run began it: steps read the id from their environment, where a Jenkinsfile
-     * could write the id of another job's release.
+     * Finds a release in progress, but only if this run started it. Steps read the ID from their environment, which a
+     * Jenkinsfile could set to the ID of another job's release.
      */
     Optional<Release> release(String run, String id) {
         return all().stream()
@@ -242,8 +246,8 @@ final class ManagedReleases {
     }
 
     /**
-     * Completes with a release of this run as soon as a batch serves in this process and its check begins: after a
-     * restart, the step in the check may come back earlier. Fails if the run has no such release.
+     * Completes with a release of this run when its first batch check starts in this process. After a restart, a step
+     * inside the check may resume before the release does. Fails if the run has no such release.
      */
     CompletableFuture<Release> underWay(String run, String id) {
         return all().stream()
@@ -255,7 +259,7 @@ final class ManagedReleases {
                         new IllegalStateException("run " + run + " has no release " + id + " that is under way")));
     }
 
-    /** All releases of a run, oldest first, ended ones too. */
+    /** Returns all releases of a run, including ended ones, oldest first. */
     List<ManagedRelease> ofRun(String run) {
         Map<String, ManagedRelease> found = new LinkedHashMap<>();
         setting.store().ended(run).forEach(saved -> found.put(saved.id, of(saved)));

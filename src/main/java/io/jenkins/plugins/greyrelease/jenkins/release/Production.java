@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What ran in the clusters before a run, from the files of its job and of the other jobs in the same folder: branches
- * and tags of a repository are jobs of one folder, and each may have released last.
+ * The versions that ran in the clusters before a run. They are read from the ledgers of the run's job and its sibling
+ * jobs, because the branches and tags of a repository are jobs in one folder and any of them may have released last.
  *
- * @param commits the commits behind it; empty: not known for all of it
- * @param runs the runs that released it, as {@code Run.getExternalizableId()}; empty: not known for all of it
- * @param images the images that run; an empty name: not known
+ * @param commits the commits that those versions were built from; empty unless known for all of them
+ * @param runs the {@code Run.getExternalizableId()} of the runs that released them; empty unless known for all of them
+ * @param images the running images; an empty string stands for an unknown image
  */
 public record Production(List<String> commits, Set<String> runs, Set<String> images) {
     public Production {
@@ -35,11 +35,11 @@ public record Production(List<String> commits, Set<String> runs, Set<String> ima
     }
 
     /**
-     * The commits, with those from the labels of the images: a run may have released an image that another run had
-     * built.
+     * Returns the recorded commits plus those in the image labels, because a run may have released an image that
+     * another run built.
      *
-     * @param made the commit that an image was built from
-     * @return empty: not known for all of it
+     * @param made returns the commit that an image was built from
+     * @return empty unless the commits of all versions are known
      */
     public List<String> commits(Function<String, Optional<String>> made) {
         List<String> named =
@@ -52,9 +52,8 @@ public record Production(List<String> commits, Set<String> runs, Set<String> ima
     /**
      * The apps and clusters to look for.
      *
-     * @param app empty: all apps that the job has released
-     * @param namespaces empty: not known, so any
-     * @param clusters the clusters
+     * @param app empty for all apps that the job has released
+     * @param namespaces empty if unknown, which matches any namespace
      */
     public record Scope(String app, Set<String> namespaces, Set<String> clusters) {
         boolean has(Place place) {
@@ -64,7 +63,7 @@ public record Production(List<String> commits, Set<String> runs, Set<String> ima
         }
     }
 
-    /** Reads a small file of each job in the folder. */
+    /** Reads the small ledger file of each job in the folder. */
     public static Production before(Run<?, ?> run, Scope scope) {
         Job<?, ?> job = run.getParent();
         ItemGroup<?> folder = job.getParent();
@@ -81,9 +80,9 @@ public record Production(List<String> commits, Set<String> runs, Set<String> ima
     }
 
     /**
-     * The same from the contents of the files.
+     * Computes the result from ledger entries.
      *
-     * @param run its own releases do not count, since they were not there before
+     * @param run the current run, whose own releases are ignored
      */
     static Production before(String run, List<Place> own, List<Place> beside, Scope scope) {
         Map<List<String>, Place> newest = new LinkedHashMap<>();

@@ -36,12 +36,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** The environment of a release in Jenkins: its run's log and block, and what is stored about it on disk. */
+/** The environment of a release in Jenkins: its run's log and block, and its state on disk. */
 final class ReleaseEnvironment implements StepEnvironment {
     private static final Ids IDS = new RandomIds();
 
     private final RegistryTroubles troubles = new RegistryTroubles(this::log);
-    /** The argument, and the note that keeps what the file had. */
+    /** The name of the argument, and of the note that stores the plan file's content. */
     private static final String PLAN = "plan";
 
     private final SavedUndertaking saved;
@@ -51,7 +51,7 @@ final class ReleaseEnvironment implements StepEnvironment {
     private final CompletableFuture<Release> underWay;
     private final CompletableFuture<Release> release = new CompletableFuture<>();
 
-    /** @param underWay completed when the check of a batch begins */
+    /** @param underWay completed when the first batch check starts */
     ReleaseEnvironment(
             SavedUndertaking saved,
             ReleaseServices setting,
@@ -65,7 +65,7 @@ final class ReleaseEnvironment implements StepEnvironment {
         this.history = history;
     }
 
-    /** Reads again what to release; fails if that is not possible. */
+    /** Builds the release run from the saved arguments. The future fails if that is not possible. */
     CompletableFuture<ReleaseRun> run(StepSpec step) {
         try {
             ReleaseRequest request = ReleaseRequest.of(step, saved.givenArguments());
@@ -76,7 +76,10 @@ final class ReleaseEnvironment implements StepEnvironment {
         }
     }
 
-    /** Preparing a release already reads its clusters, and error messages quote what was read. */
+    /**
+     * Checks the folder restrictions early, because preparing a release reads its clusters and error messages quote
+     * what was read.
+     */
     private void checkNamedClusters() {
         if (hasBegunRelease() || saved.clusters().isEmpty()) {
             return;
@@ -115,7 +118,7 @@ final class ReleaseEnvironment implements StepEnvironment {
 
     @Override
     public RunReleases runReleases(String namespace, String app) {
-        // A release moves from the open ones to the ended ones, so reading in this order misses none.
+        // A release moves from open to ended, so reading in this order misses none.
         Map<String, SavedUndertaking> ofRun = new HashMap<>();
         setting.store().open().forEach(each -> ofRun.put(each.id, each));
         setting.store().ended(saved.run).forEach(each -> ofRun.put(each.id, each));
@@ -132,7 +135,7 @@ final class ReleaseEnvironment implements StepEnvironment {
                         .toList());
     }
 
-    /** Until the release has begun, only the clusters that the run may use. */
+    /** Until the release has started, returns only the clusters that the run may use. */
     @Override
     public Fleet fleet() {
         Fleet fleet = setting.fleet().get();
@@ -194,7 +197,7 @@ final class ReleaseEnvironment implements StepEnvironment {
         return begins;
     }
 
-    /** Stores the content: after a restart the same must be released, even if the workspace has changed. */
+    /** Stores the content, so that the same files are released after a restart even if the workspace has changed. */
     @Override
     public CompletableFuture<String> readFile(String path) {
         if (path.equals(saved.givenArguments().get(PLAN))) {
@@ -216,7 +219,7 @@ final class ReleaseEnvironment implements StepEnvironment {
         });
     }
 
-    /** Stored as a manifest is. */
+    /** Stores the content for the same reason as {@link #readFile}. */
     @Override
     public CompletableFuture<ConfigFiles> readConfig(String path) {
         synchronized (saved) {

@@ -37,23 +37,23 @@ import java.util.logging.Logger;
 import jenkins.model.Jenkins;
 
 /**
- * Owns all releases of this controller: steps and builders begin them here and wait for their end. After a restart of
- * the controller it continues them, with or without their runs. Thread-safe.
+ * Owns all releases of this controller. Steps and builders start releases here and wait for them to end. After a
+ * controller restart, the manager resumes them with or without their runs. Thread-safe.
  */
 @Extension
 public class ReleaseManager {
-    /** The directory inside a run's directory that exists if the run has had a release. */
+    /** A subdirectory of a run's directory. It exists if the run has had a release. */
     public static final String RUN_DIRECTORY = "grey-release";
 
     private static final Logger LOGGER = Logger.getLogger(ReleaseManager.class.getName());
-    /** Few are enough: tasks block only to write a log line or a small file. */
+    /** A few threads are enough, because tasks block only to write a log line or a small file. */
     private static final int THREADS = 4;
 
     private final Scheduler scheduler;
     private final ManagedReleases managedReleases;
     private final RunNotifier news;
 
-    /** Created once by Jenkins; starts nothing. */
+    /** Jenkins creates the single instance. The constructor starts no release. */
     public ReleaseManager() {
         scheduler = new LiveScheduler(
                 THREADS, failure -> LOGGER.log(Level.SEVERE, "A task of a release broke; please report this", failure));
@@ -98,7 +98,6 @@ public class ReleaseManager {
                 .orElseThrow(() -> new IllegalStateException("no step " + name)));
     }
 
-    /** The instance of this Jenkins. */
     public static ReleaseManager get() {
         return ExtensionList.lookupSingleton(ReleaseManager.class);
     }
@@ -107,7 +106,7 @@ public class ReleaseManager {
         LOGGER.log(Level.WARNING, "{0}: {1}", new Object[] {run, line});
     }
 
-    /** The run with this id, without a permission check; empty if it is gone. */
+    /** Looks up a run without a permission check. Empty if it no longer exists. */
     static Optional<Run<?, ?>> find(String id) {
         try (ACLContext system = ACL.as2(ACL.SYSTEM2)) {
             return Optional.ofNullable(Run.fromExternalizableId(id));
@@ -117,7 +116,7 @@ public class ReleaseManager {
         }
     }
 
-    /** The directory of a run's job, even if the run was deleted; empty if the job is gone. */
+    /** Returns the directory of a run's job, even if the run was deleted. Empty if the job no longer exists. */
     private static Optional<File> jobDirectory(String run) {
         try (ACLContext system = ACL.as2(ACL.SYSTEM2)) {
             String name = run.substring(0, Math.max(0, run.lastIndexOf('#')));
@@ -127,38 +126,40 @@ public class ReleaseManager {
     }
 
     /**
-     * Begins a release for a step, or finds it again after a restart; see {@link ManagedReleases#attend}.
+     * Starts a release for a step, or finds it again after a restart; see {@link ManagedReleases#attend}.
      *
-     * @param id of the managed release, if the step has stored one; null otherwise
+     * @param id the ID of the managed release if the step has stored one, otherwise null
      */
     public ManagedRelease attend(
             String id, Run<?, ?> run, StepSpec step, Map<String, Object> arguments, RunCallbacks callbacks) {
         ManagedRelease begun = managedReleases.attend(id, run.getExternalizableId(), step, arguments, callbacks);
         if (id == null) {
-            // If the plugin was installed into a running Jenkins, there is no event that jobs are loaded. But steps
-            // begin only after that.
+            // If the plugin was installed into a running Jenkins, it never receives the event that jobs are loaded. A
+            // starting step proves that they are.
             resume();
         }
         return begun;
     }
 
-    /** Continues the releases of the previous process. Call it when runs can be found; a second call does nothing. */
+    /**
+     * Resumes the releases of the previous process. Call this once runs can be looked up. A second call does nothing.
+     */
     void resume() {
         scheduler.execute(() ->
                 managedReleases.resume(id -> find(id).filter(Run::isBuilding).isPresent()));
     }
 
-    /** All releases of a run, oldest first, ended ones too. May read files. */
+    /** Returns all releases of a run, including ended ones, oldest first. May read files. */
     public List<ManagedRelease> of(Run<?, ?> run) {
         return managedReleases.ofRun(run.getExternalizableId());
     }
 
-    /** Releases that have not ended, and ended ones whose runs still go on. */
+    /** Returns the releases in progress, and ended releases whose runs are still building. */
     public List<ManagedRelease> all() {
         return managedReleases.all();
     }
 
-    /** Releases under way whose runs are gone. */
+    /** Returns the releases in progress whose runs have ended or were deleted. */
     public List<ManagedRelease> withoutRun() {
         return all().stream().filter(ManagedRelease::withoutRun).toList();
     }
@@ -168,13 +169,13 @@ public class ReleaseManager {
         return all().stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
-    /** A release under way by its id, if this run began it. */
+    /** Finds a release in progress by ID, if this run started it. */
     public Optional<Release> release(Run<?, ?> run, String id) {
         return managedReleases.release(run.getExternalizableId(), id);
     }
 
     /**
-     * The same, but waits until a batch serves in this process and its check begins; fails if the run has no such
+     * Completes with the run's release when its first batch check starts in this process. Fails if the run has no such
      * release.
      */
     public CompletableFuture<Release> underWay(Run<?, ?> run, String id) {
@@ -186,24 +187,23 @@ public class ReleaseManager {
         return managedReleases.hasLetGo();
     }
 
-    /** Sends notifications. */
     public RunNotifier news() {
         return news;
     }
 
-    /** Whether a release of this run is under way. */
+    /** Whether the run has a release in progress. */
     private boolean releases(String run) {
         return all().stream()
                 .anyMatch(each -> each.runId().equals(run) && each.outcome().isEmpty());
     }
 
-    /** A run has ended. */
+    /** Called when a run has ended. */
     void ended(Run<?, ?> run) {
         Result result = run.getResult();
         news.ended(run.getExternalizableId(), result == Result.SUCCESS, String.valueOf(result));
     }
 
-    /** Sends the comments to tickets that the previous process had not sent. */
+    /** Sends the ticket comments that the previous process had not sent. */
     void resumeTickets() {
         news.resume(id -> {
             Optional<Run<?, ?>> run = find(id);
@@ -214,7 +214,7 @@ public class ReleaseManager {
         });
     }
 
-    /** Time and threads of the releases. */
+    /** The clock and thread pool of the releases. */
     public Scheduler scheduler() {
         return scheduler;
     }

@@ -11,13 +11,11 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * What all releases of a controller share.
+ * The services that all releases of a controller share. The suppliers return the current configuration.
  *
- * @param fleet the clusters as they are configured now
- * @param registries the registries, likewise
- * @param services the clients of Prometheus and others, likewise
+ * @param services the clients of Prometheus and other external services
  * @param news sends notifications
- * @param pages the URL of a run's page, by its id; empty text: not known
+ * @param pages maps a run ID to the URL of its page, or to an empty string if unknown
  */
 record ReleaseServices(
         Releases releases,
@@ -30,12 +28,12 @@ record ReleaseServices(
         RunNotifier news,
         UnaryOperator<String> pages) {
 
-    /** The rules about where a run may release to. */
+    /** Restricts where a run may release to. */
     interface Rules {
         /**
-         * Every reason why a run may not release to these clusters; empty: it may.
+         * Returns every reason why a run may not release to these clusters. Empty if it may.
          *
-         * @param run as {@code Run.getExternalizableId()}
+         * @param run the {@code Run.getExternalizableId()}
          */
         List<String> problems(String run, String namespace, List<String> clusters);
     }

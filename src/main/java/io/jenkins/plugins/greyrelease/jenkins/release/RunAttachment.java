@@ -11,17 +11,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Connects a release with the run that waits for it. After a restart of the controller, the run may come back later
- * than its release: log lines and a check are kept until then. Once the run is gone, every check is answered with an
- * abort.
+ * Connects a release to the run that waits for it. After a controller restart, the run may resume later than its
+ * release, so log lines and the pending check are buffered until then. Once the run has ended or was deleted, every
+ * check results in an abort.
  *
  * <p>Thread-safe.
  */
 final class RunAttachment {
-    /** Lines that are kept for a run that is not back yet; the oldest go first. */
+    /** The number of lines buffered for a run that has not resumed yet. The oldest lines are dropped first. */
     private static final int MOST_LINES = 500;
 
-    /** All steps that were attached, the present one last. */
+    /** All steps that have attached, with the current one last. */
     private final List<RunCallbacks> attached = new ArrayList<>();
 
     private final List<String> unheard = new ArrayList<>();
@@ -30,7 +30,7 @@ final class RunAttachment {
     private String gone;
     private Asked asked;
     private StepOutcome outcome;
-    /** Completes when the run is back; with null: the run is gone. */
+    /** Completes when the run attaches, or with null if the run has ended or was deleted. */
     private CompletableFuture<RunCallbacks> coming = new CompletableFuture<>();
 
     /** A check that the release waits for. */
@@ -52,8 +52,8 @@ final class RunAttachment {
     }
 
     /**
-     * Attaches a step. A step that was attached before is still notified of the end: a run may have two steps with the
-     * same arguments, and the files of earlier versions do not say to which of them the release belongs.
+     * Attaches a step. Previously attached steps are still notified of the end. A run may have two steps with the same
+     * arguments, and files from earlier versions do not record which of them owns the release.
      */
     void attach(RunCallbacks callbacks) {
         Asked open;
@@ -77,7 +77,7 @@ final class RunAttachment {
         }
     }
 
-    /** Called when the run is gone. */
+    /** Called when the run has ended or was deleted. */
     void leave(String why) {
         Asked open;
         CompletableFuture<RunCallbacks> awaited;
@@ -97,7 +97,7 @@ final class RunAttachment {
         }
     }
 
-    /** Whether the run is gone. */
+    /** Whether the run has ended or was deleted. */
     synchronized boolean forsaken() {
         return gone != null;
     }
@@ -129,7 +129,7 @@ final class RunAttachment {
         return read(path, callbacks -> callbacks.readConfig(path));
     }
 
-    /** Waits for a run that is not back yet: only the run has the workspace. */
+    /** Waits for a run that has not resumed yet, because only the run has the workspace. */
     private <T> CompletableFuture<T> read(String path, Function<RunCallbacks, CompletableFuture<T>> reading) {
         CompletableFuture<RunCallbacks> reader;
         synchronized (this) {

@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a release calls in the run that waits for it: log, workspace, block, end. A release whose run is gone goes on
- * without it.
+ * Callbacks from a release to the run that waits for it: logging, workspace access, the step's block and completion. If
+ * the run no longer exists, the release continues without it.
  *
- * <p>Threads: called on the release manager's threads; nothing may block for long.
+ * <p>Methods are called on the release manager's threads and must not block for long.
  */
 public interface RunCallbacks {
 
-    /** A line for the run's log. */
+    /** Writes a line to the run's log. */
     void log(String line);
 
     /**
@@ -54,8 +54,8 @@ public interface RunCallbacks {
     }
 
     /**
-     * Makes layers of an image from files of the run's workspace; see
-     * {@link io.jenkins.plugins.greyrelease.step.StepEnvironment#layers}.
+     * Creates image layers from files in the run's workspace; see {@link
+     * io.jenkins.plugins.greyrelease.step.StepEnvironment#layers}.
      */
     default CompletableFuture<Layers> layers(LayerOrder order) {
         return CompletableFuture.failedFuture(

@@ -50,7 +50,8 @@ public final class RunCommits {
     }
 
     /**
-     * The checkouts of a run and of the runs that started it, as far as those exist: it may release what they built.
+     * Returns the checkouts of a run and of its upstream runs that still exist, because a run may release what they
+     * built.
      */
     public static List<CommitHistory> of(Run<?, ?> run) {
         Set<CommitHistory> all = new LinkedHashSet<>(kept(run));
@@ -78,7 +79,7 @@ public final class RunCommits {
         }
     }
 
-    /** The commits behind a run's release. */
+    /** Returns the head commit of each checkout that a run's release is based on. */
     static List<Revision> revisions(Run<?, ?> run) {
         return of(run).stream()
                 .filter(each -> !each.head().isEmpty())

@@ -20,7 +20,7 @@ public class RunWatch extends RunListener<Run<?, ?>> {
         }
     }
 
-    /** The line for the log of a run that was killed. */
+    /** Returns the log line for a run that was killed while its release was in progress. */
     static String farewell(ManagedRelease left, String root) {
         return "The release of " + left.app() + " in " + String.join(", ", left.clusters())
                 + " is not over: it goes to its safe end without this run, as its onAbort says. See and steer it at "

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The stored data of a {@link ManagedRelease}: who asked for what, what was decided since, and how it ended. Everything
- * else is read again from the clusters. It contains no secrets, except those that somebody wrote into a manifest or a
- * configuration, and these only until the end.
+ * The persistent state of a {@link ManagedRelease}: the request, the decisions made since, and the outcome. Everything
+ * else is read from the clusters. It contains no secrets, except any that a user put in a manifest or configuration
+ * file, and those are removed when the release ends.
  *
- * <p>Written with XStream: class and field names are stored, so never rename them. Field types must pass Jenkins' class
- * filter. Fields that an older version did not write are null.
+ * <p>Serialized with XStream, so never rename the class or its fields. Field types must pass the Jenkins class filter.
+ * Fields that an older version did not write are null.
  */
 final class SavedUndertaking {
-    /** Also the name of its file. */
+    /** Also used as the file name. */
     String id;
 
-    /** As {@code Run.getExternalizableId()}. */
+    /** The {@code Run.getExternalizableId()}. */
     String run;
 
     /** The step's name. */
@@ -29,72 +29,75 @@ final class SavedUndertaking {
 
     String namespace;
 
-    /** The step's arguments with the job's defaults, as JSON. */
+    /** The step's arguments merged with the job's defaults, as JSON. */
     String asked;
 
-    /** The same arguments with the names of the chosen clusters. */
+    /** The same arguments, with cluster selectors resolved to names. */
     String arguments;
 
     /**
-     * Content of the file that the argument {@code manifest} names; null before it was read, after the end, or without
-     * one.
+     * The content of the {@code manifest} file. Null if there is none, before it is read, and after the release has
+     * ended.
      */
     String manifest;
 
-    /** The rules by which the manifest was read; null: those of an earlier version, which had only its own. */
+    /**
+     * The rules used to parse the manifest. Null if it was saved by an earlier version, which used its own parsing
+     * rules.
+     */
     String manifestRules;
 
-    /** The files that the argument {@code config} names, as JSON; null as {@link #manifest} is. */
+    /** The {@code config} files as JSON. Null in the same cases as {@link #manifest}. */
     String config;
 
-    /** Texts that the step has stored by name, such as the digests of its tags, as JSON; null: none. */
+    /** Named strings that the step has stored, such as the digests of its tags, as JSON. Null if there are none. */
     String notes;
 
-    /** ISO 8601. */
+    /** The start time in ISO 8601. */
     String begun;
 
-    /** The release's id in the clusters; null before it has begun there. */
+    /** The release's ID in the clusters. Null until it has started in them. */
     String release;
 
-    /** States that were reported and still last, as JSON; null: none. */
+    /** The ongoing conditions for which a notification was sent, as JSON. Null if there are none. */
     String news;
 
     /**
-     * Whether the run has stored this id or was notified of the end. Otherwise the run asks for the same release again
-     * after a restart. Null: written by an earlier version.
+     * Whether the run has stored this ID or was notified of the end. If not, the run requests the same release again
+     * after a restart. Null if saved by an earlier version.
      */
     Boolean known;
 
-    /** For a rollback: whether its run was failing when the step started. Null counts as false. */
+    /** For a rollback, whether its run was failing when the step started. Null means false. */
     Boolean failing;
 
-    /** Who stopped it; null: nobody did. */
+    /** Who aborted the release, or null if it was not aborted. */
     String abortedBy;
 
-    /** ISO 8601; null: it has not ended. */
+    /** The end time in ISO 8601. Null until the release has ended. */
     String ended;
 
-    /** A {@link io.jenkins.plugins.greyrelease.step.StepOutcome.Status}; null: it has not ended. */
+    /** A {@link io.jenkins.plugins.greyrelease.step.StepOutcome.Status}. Null until the release has ended. */
     String status;
 
     String message;
 
-    /** The message with its code, see {@link Message#store}; null: written by an earlier version. */
+    /** The message with its code; see {@link Message#store}. Null if saved by an earlier version. */
     String reason;
 
-    /** As JSON. */
+    /** The step's result as JSON. */
     String result;
 
     /**
-     * Whether this may be the release of a step that begins now: after a restart, a step may have lost the id and ask
-     * again.
+     * Whether this release may belong to a step that is starting. After a restart, a step may have lost the ID and
+     * repeat its request.
      */
     boolean isAskedForBy(String otherRun, String otherStep, String otherAsked) {
         boolean forgotten = known == null ? ended == null : !known;
         return forgotten && run.equals(otherRun) && step.equals(otherStep) && asked.equals(otherAsked);
     }
 
-    /** Whether this releases a new version of the app, unlike a rollback. */
+    /** Whether this is a release of the given app and not a rollback. */
     boolean releases(String otherNamespace, String otherApp) {
         return !isRollback() && namespace.equals(otherNamespace) && app.equals(otherApp);
     }
@@ -103,7 +106,7 @@ final class SavedUndertaking {
         return RollbackArgs.SPEC.name().equals(step);
     }
 
-    /** The outcome, if it has ended. */
+    /** Returns the outcome. Call only after the release has ended. */
     StepOutcome outcome() {
         return new StepOutcome(
                 StepOutcome.Status.valueOf(status),
@@ -117,7 +120,7 @@ final class SavedUndertaking {
         return JsonMaps.read(arguments);
     }
 
-    /** The clusters by name, in order; before they are chosen, as the step names them. */
+    /** Returns the cluster names in order, or the step's selectors if they have not been resolved yet. */
     List<String> clusters() {
         Object clusters = givenArguments().get("clusters");
         return clusters instanceof List<?> list

@@ -13,17 +13,17 @@ import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import java.util.Map;
 import jenkins.model.Jenkins;
 
-/** Creates the tasks of steps that do not release anything, for Jenkins. */
+/** Creates the tasks for Jenkins steps that do not release anything. */
 public final class StepTasks {
     private StepTasks() {}
 
     /**
-     * A task that is ready to start, on the clusters as they are configured now. The restrictions of the folders above
-     * the run's job apply.
+     * Creates a task for the currently configured clusters, without starting it. The restrictions of the job's folders
+     * apply.
      *
-     * @param arguments with the job's defaults
-     * @param attendant the run's log, workspace and block; {@code ended} is not called
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @param arguments the arguments merged with the job's defaults
+     * @param callbacks the run's log, workspace and block; {@code ended} is not called
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all invalid arguments
      */
     public static TaskRunner of(Run<?, ?> run, StepSpec step, Map<String, Object> arguments, RunCallbacks callbacks) {
         StepTask task = StepCatalog.task(step, arguments)
@@ -44,15 +44,15 @@ public final class StepTasks {
                 (namespace, clusters, pushes) -> FoldersAbove.problems(run.getParent(), namespace, clusters, pushes));
     }
 
-    /** A reference to a run for steps. */
+    /** Returns the ID and URL by which steps refer to a run. */
     public static RunRef ref(Run<?, ?> run) {
         String root = Jenkins.get().getRootUrl();
         return new RunRef(run.getExternalizableId(), root == null ? "" : root + path(run));
     }
 
     /**
-     * The permanent path of a run, relative to the URL of Jenkins. {@code Run.getUrl()} and {@code Item.getUrl()}
-     * follow the current request instead, which may contain {@code lastBuild} or a user's private view.
+     * Returns the permanent path of a run, relative to the Jenkins URL. {@code Run.getUrl()} and {@code Item.getUrl()}
+     * depend on the current request, whose path may contain {@code lastBuild} or a user's private view.
      */
     public static String path(Run<?, ?> run) {
         return path(run.getParent(), run.getNumber());

@@ -38,11 +38,9 @@ final class TaskEnvironment implements StepEnvironment {
     private final Controller controller;
 
     /**
-     * What all tasks of a controller share.
+     * The services that all tasks of a controller share. The suppliers return the current configuration.
      *
-     * @param fleet supplies the clusters as they are configured now
-     * @param services supplies the clients of Jira and SonarQube, likewise
-     * @param registries likewise
+     * @param services supplies the Jira and SonarQube clients
      * @param news sends notifications
      * @param releases finds the release that encloses a step
      */
@@ -54,7 +52,6 @@ final class TaskEnvironment implements StepEnvironment {
             RunNotifier news,
             ManagedReleases releases) {}
 
-    /** @param run the run with the step */
     TaskEnvironment(RunRef run, RunCallbacks callbacks, Controller controller) {
         this.callbacks = callbacks;
         this.run = run;

@@ -8,18 +8,19 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Which version of which app runs in which cluster, from the ended releases of one job. Others may have released since.
+ * The version of each app in each cluster, according to the ended releases of one job. Other jobs may have released
+ * since.
  *
- * @param places in the order of their first release
- * @param released the apps that the job has released, as {@code namespace/app}; rollbacks do not count
+ * @param places one entry per app and cluster, in the order of their first release
+ * @param released the apps that the job has released, as {@code namespace/app}, excluding rollbacks
  */
 public record VersionsInService(List<Place> places, List<String> released) {
-    /** If there are more, the ones with the oldest release are dropped. */
+    /** Above this limit, the least recently released entries are dropped. */
     private static final int MOST = 1000;
 
     public VersionsInService {
         places = places == null ? List.of() : List.copyOf(places);
-        // Older files lack the list. A place without a remark got its version from a release of the job.
+        // Older files lack this list. An entry without a remark got its version from one of the job's releases.
         released = released != null
                 ? List.copyOf(released)
                 : places.stream()
@@ -36,13 +37,13 @@ public record VersionsInService(List<Place> places, List<String> released) {
     /**
      * One app in one cluster.
      *
-     * @param image the image there; empty if this job never completed a release there
-     * @param release the last one that ended there
-     * @param run that began it, as {@code Run.getExternalizableId()}
-     * @param at when it ended, ISO 8601
-     * @param remark a remark; empty: the run brought the version that runs
-     * @param revisions the commits that the image was built from; empty if not known
-     * @param message the remark with its code; plain text in the files of earlier versions
+     * @param image the running image; empty if this job never completed a release in the cluster
+     * @param release the ID of the last release that ended in the cluster
+     * @param run the {@code Run.getExternalizableId()} of the run that started that release
+     * @param at the end time in ISO 8601
+     * @param remark empty if the run released the running version
+     * @param revisions the commits that the image was built from; empty if unknown
+     * @param message the remark with its code; plain text in files from earlier versions
      */
     public record Place(
             String app,
@@ -65,14 +66,14 @@ public record VersionsInService(List<Place> places, List<String> released) {
         }
     }
 
-    /** A commit that was checked out, and from where. */
+    /** A checked-out commit and its source repository. */
     public record Revision(String source, String commit) {}
 
     /**
-     * The versions after a release has ended.
+     * Returns the versions after a release has ended.
      *
-     * @param result as a step returns it
-     * @param revisions the checkouts of its run; empty: they do not say what the image was built from
+     * @param result the step's return value
+     * @param revisions the checkouts of the release's run; empty if they do not identify the image's source
      */
     VersionsInService after(SavedUndertaking ended, Map<String, Object> result, List<Revision> revisions) {
         VersionsInService known = this;
@@ -105,7 +106,7 @@ public record VersionsInService(List<Place> places, List<String> released) {
         boolean skipped = text(cluster.get("ended")).equals("unreachable")
                 && List.of("refused", "released").contains(text(result.get("outcome")));
         if (skipped) {
-            // The release never started in this cluster, so what is known about it still holds.
+            // The release never started in this cluster, so the existing entry is still valid.
             return this;
         }
         return switch (text(cluster.get("ended"))) {
@@ -142,8 +143,8 @@ public record VersionsInService(List<Place> places, List<String> released) {
     }
 
     /**
-     * The new revisions. For a source that this run did not check out, such as a library that Jenkins has cached, the
-     * earlier one stays.
+     * Returns the new revisions, and keeps the previous revision of any source that this run did not check out, such as
+     * a library that Jenkins has cached.
      */
     private static List<Revision> joined(List<Revision> before, List<Revision> now) {
         if (now.isEmpty()) {

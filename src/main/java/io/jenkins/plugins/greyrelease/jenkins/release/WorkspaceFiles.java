@@ -13,16 +13,16 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import jenkins.agents.ControllerToAgentFileCallable;
 
-/** Reads files from a run's workspace. */
+/** Reads and writes files in a run's workspace. */
 public final class WorkspaceFiles {
     private WorkspaceFiles() {}
 
     /**
-     * Reads a file; blocks.
+     * Reads a file. Blocks.
      *
      * @param workspace null if there is none
-     * @param without what to do then: the text after "cannot be read without a workspace: "
-     * @throws RefusedException with a message for the user if it cannot be read, or is too big
+     * @param without the hint appended to "cannot be read without a workspace: "
+     * @throws RefusedException with a message for the user if the file cannot be read or is too large
      */
     public static String read(FilePath workspace, String path, String without) {
         if (workspace == null) {
@@ -42,11 +42,11 @@ public final class WorkspaceFiles {
     }
 
     /**
-     * Writes a file, with the folders that it needs; blocks.
+     * Writes a file and creates its parent directories. Blocks.
      *
      * @param workspace null if there is none
      * @param without as for {@link #read}
-     * @throws RefusedException with a message for the user if it cannot be written
+     * @throws RefusedException with a message for the user if the file cannot be written
      */
     public static void write(FilePath workspace, String path, String text, String without) {
         if (workspace == null) {
@@ -60,11 +60,11 @@ public final class WorkspaceFiles {
     }
 
     /**
-     * Reads a folder, or one file, as the files of a ConfigMap; blocks.
+     * Reads a directory or a single file as ConfigMap data. Blocks.
      *
      * @param workspace null if there is none
      * @param without as for {@link #read}
-     * @throws RefusedException with a message for the user if that is not possible
+     * @throws RefusedException with a message for the user if the files cannot be read
      */
     public static ConfigFiles config(FilePath workspace, String path, String without) {
         if (workspace == null) {
@@ -82,7 +82,7 @@ public final class WorkspaceFiles {
         }
     }
 
-    /** What is done on the agent: only files that a ConfigMap takes come to the controller. */
+    /** Runs on the agent, so that only files that a ConfigMap can hold are sent to the controller. */
     private record Reading(String path) implements ControllerToAgentFileCallable<String> {
         private static final long serialVersionUID = 1L;
 
@@ -92,7 +92,7 @@ public final class WorkspaceFiles {
         }
     }
 
-    /** @throws RefusedException if it is too long or not text */
+    /** @throws RefusedException if the content is too large or is not text */
     static String text(String path, InputStream in) throws IOException {
         try {
             return TextDecoder.read(in, Manifests.BIGGEST);

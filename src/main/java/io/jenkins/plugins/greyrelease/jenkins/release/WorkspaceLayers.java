@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import jenkins.agents.ControllerToAgentFileCallable;
 
 /**
- * Image layers that the agent creates beside the workspace. The controller uploads those that the registry does not
- * have: credentials, certificates and proxies of registries never leave the controller.
+ * Image layers that the agent creates next to the workspace. The controller uploads the layers that the registry lacks,
+ * so that registry credentials, certificates and proxy settings never leave the controller.
  */
 public final class WorkspaceLayers implements Layers {
     private final FilePath folder;
@@ -37,15 +37,15 @@ public final class WorkspaceLayers implements Layers {
     }
 
     /**
-     * Creates the layers; blocks.
+     * Creates the layers. Blocks.
      *
      * @param workspace null if there is none
-     * @param step identifies the step among others that use the workspace; files that it left when Jenkins stopped
-     *     earlier are deleted
-     * @param without the advice in that case
-     * @param log is called if files could not be deleted
-     * @throws RefusedException without a workspace
-     * @throws CompletionException with a problem of the files or the agent as its cause
+     * @param step identifies the step among those that share the workspace; files that it left before a Jenkins restart
+     *     are deleted
+     * @param without the hint to add to the error if there is no workspace
+     * @param log called if files cannot be deleted
+     * @throws RefusedException if there is no workspace
+     * @throws CompletionException caused by a file or agent error
      */
     public static Layers make(FilePath workspace, LayerOrder order, String step, String without, Consumer<String> log) {
         if (workspace == null) {
@@ -75,7 +75,7 @@ public final class WorkspaceLayers implements Layers {
         }
     }
 
-    /** As {@link #make}, on a thread that may block. */
+    /** Runs {@link #make} on a thread that may block. */
     public static CompletableFuture<Layers> begin(
             FilePath workspace, LayerOrder order, String step, String without, Consumer<String> log) {
         return CompletableFuture.supplyAsync(
@@ -118,7 +118,7 @@ public final class WorkspaceLayers implements Layers {
         }
     }
 
-    /** What is done on the agent. */
+    /** Creates the layers on the agent. */
     private record Making(LayerOrder order, String into) implements ControllerToAgentFileCallable<MadeLayers> {
         private static final long serialVersionUID = 1L;
 

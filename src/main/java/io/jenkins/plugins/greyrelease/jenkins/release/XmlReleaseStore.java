@@ -16,8 +16,8 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /**
- * Stores each managed release as an XML file: while under way in a directory of the controller, afterwards in the
- * directory of its run, so that it is deleted with the run.
+ * Stores each managed release as an XML file. While the release is in progress, the file is in a controller directory.
+ * Afterwards it moves to the run's directory, so that it is deleted with the run.
  */
 final class XmlReleaseStore implements ManagedReleaseStore {
     private static final Logger LOGGER = Logger.getLogger(XmlReleaseStore.class.getName());
@@ -28,9 +28,9 @@ final class XmlReleaseStore implements ManagedReleaseStore {
     private final JobLedger ledger;
 
     /**
-     * @param directory for those under way
-     * @param runDirectory the directory of a run; empty if it is gone
-     * @param ledger is notified of every end
+     * @param directory holds the releases in progress
+     * @param runDirectory returns the directory of a run, or empty if the run no longer exists
+     * @param ledger is notified when a release ends
      */
     XmlReleaseStore(File directory, Function<String, Optional<File>> runDirectory, JobLedger ledger) {
         this.directory = directory;
@@ -55,7 +55,7 @@ final class XmlReleaseStore implements ManagedReleaseStore {
                 });
             }
             if (open.exists()) {
-                // only the first time: later writes only note that the run knows the end
+                // only on the first write after the end; later writes only record that the run was notified
                 ledger.note(managed);
                 new XmlFile(open).delete();
             }
@@ -107,7 +107,7 @@ final class XmlReleaseStore implements ManagedReleaseStore {
         return new File(run, ReleaseManager.RUN_DIRECTORY);
     }
 
-    /** A file that cannot be read stays where it is and is logged. */
+    /** Logs unreadable files and leaves them in place. */
     private static List<SavedUndertaking> read(File directory) {
         File[] files = directory.listFiles((dir, name) -> name.endsWith(ENDING));
         List<SavedUndertaking> all = new ArrayList<>();

@@ -1,5 +1,5 @@
 /**
- * Releases of a Jenkins controller: a run begins them, they are stored on disk, and they go to their end whether the
- * run still waits for them or not.
+ * Manages the releases of a Jenkins controller. A run starts a release, which is stored on disk and runs to completion
+ * even if the run stops waiting for it.
  */
 package io.jenkins.plugins.greyrelease.jenkins.release;

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** Base class of the steps that can name an app. */
+/** Base class of the steps that have an {@code app} parameter. */
 public abstract class AppStep extends NamespaceStep {
 
     public Object getApp() {

@@ -24,10 +24,10 @@ import org.jenkinsci.plugins.workflow.steps.StepContext;
 import org.jenkinsci.plugins.workflow.steps.StepExecution;
 
 /**
- * {@code manualApproval}: waits without a thread until the approval is decided. The record is stored with the run;
- * after a restart the step continues from it.
+ * Executes {@code manualApproval}. It waits for the decision without holding a thread. The record is stored with the
+ * run, and the step resumes from it after a restart.
  *
- * <p>Threads: the pipeline's own thread only reads arguments; everything else may block and runs on other threads.
+ * <p>The pipeline's CPS thread only reads arguments. Everything else may block and runs on other threads.
  */
 final class ApprovalExecution extends StepExecution {
     private static final long serialVersionUID = 1L;
@@ -35,16 +35,16 @@ final class ApprovalExecution extends StepExecution {
 
     private final LinkedHashMap<String, Object> arguments;
     private final String id;
-    /** Why Jenkins stopped the step; null: it did not. */
+    /** The cause with which Jenkins stopped the step, or null if it was not stopped. */
     private volatile Throwable stopped;
 
-    /** The last summary for voters; null: none yet, or an earlier version did not store it. */
+    /** The last summary shown to voters. Null if there is none yet or an earlier version did not store it. */
     private volatile ArrayList<String> briefing;
 
-    /** The same with its codes; null: none yet, or stored by an earlier version. */
+    /** The summary with its message codes. Null if there is none yet or it was stored by an earlier version. */
     private volatile String briefingMessages;
 
-    /** The same, as the previous process stored it. */
+    /** The summary as restored after a restart. */
     private transient volatile List<Message> shown;
 
     private transient volatile RunApproval waiting;
@@ -55,7 +55,7 @@ final class ApprovalExecution extends StepExecution {
         this.id = id;
     }
 
-    /** An execution of a step whose arguments, with the job's defaults, are good. */
+    /** Creates an execution after merging the arguments with the job's defaults and validating them. */
     static ApprovalExecution of(ManualApprovalStep step, StepContext context) throws IOException, InterruptedException {
         Map<String, Object> arguments =
                 JobDefaults.under(context.get(Run.class).getParent(), step.spec(), step.arguments());
@@ -90,8 +90,9 @@ final class ApprovalExecution extends StepExecution {
     }
 
     /**
-     * Continues after a restart. Voters see the stored summary again, because much of it is known only to the previous
-     * process. If there is none, the step waits a short time for the release, since clusters may not answer.
+     * Resumes after a restart. Voters see the stored summary again, because only the previous process had much of its
+     * data. Without a stored summary, the step waits for the release to resume, with a timeout because clusters may be
+     * unreachable.
      */
     @Override
     public void onResume() {
@@ -116,7 +117,7 @@ final class ApprovalExecution extends StepExecution {
         });
     }
 
-    /** Stores the summary for voters with the pipeline. */
+    /** Saves the voters' summary with the pipeline. */
     private void briefed(List<Message> messages) {
         List<String> lines = Message.texts(messages);
         if (!lines.equals(briefing)) {
@@ -148,7 +149,7 @@ final class ApprovalExecution extends StepExecution {
         }
     }
 
-    /** Called on the pipeline's own thread, which must not block: the work runs on another one. */
+    /** Called on the pipeline's CPS thread, which must not block, so the work runs on another thread. */
     @Override
     public void stop(Throwable cause) {
         stopped = cause;

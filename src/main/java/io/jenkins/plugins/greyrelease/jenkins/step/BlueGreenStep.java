@@ -5,13 +5,15 @@ import io.jenkins.plugins.greyrelease.step.release.CanaryBatchArgs;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code blueGreen}: all requests are switched at once; see {@link CanaryBatchArgs#BLUE_GREEN}. */
+/**
+ * The {@code blueGreen} step, which switches all traffic at once. {@link CanaryBatchArgs#BLUE_GREEN} documents its
+ * parameters.
+ */
 public final class BlueGreenStep extends NewVersionStep {
 
-    /** No argument is needed where the job has defaults. */
     @DataBoundConstructor
     public BlueGreenStep() {
-        // missing arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getHold() {
@@ -23,7 +25,7 @@ public final class BlueGreenStep extends NewVersionStep {
         set("hold", hold);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -6,15 +6,14 @@ import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
 /**
- * {@code buildBaseImage}: a base image of an application type; what each argument means says
- * {@link StepCatalog#BUILD_BASE_IMAGE}.
+ * The {@code buildBaseImage} step, which builds the base image for an application type.
+ * {@link StepCatalog#BUILD_BASE_IMAGE} documents its parameters.
  */
 public final class BuildBaseImageStep extends ImageStep {
 
-    /** Missing arguments are reported when the step starts. */
     @DataBoundConstructor
     public BuildBaseImageStep() {
-        // all arguments have setters, so that one error names all that are missing
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getDefinition() {
@@ -44,7 +43,7 @@ public final class BuildBaseImageStep extends ImageStep {
         set("cluster", cluster);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

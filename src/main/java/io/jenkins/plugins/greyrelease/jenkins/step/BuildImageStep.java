@@ -5,13 +5,15 @@ import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code buildImage}: an application's image; what each argument means says {@link StepCatalog#BUILD_IMAGE}. */
+/**
+ * The {@code buildImage} step, which builds an application image. {@link StepCatalog#BUILD_IMAGE} documents its
+ * parameters.
+ */
 public final class BuildImageStep extends ImageStep {
 
-    /** Missing arguments are reported when the step starts. */
     @DataBoundConstructor
     public BuildImageStep() {
-        // all arguments have setters, so that one error names all that are missing
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getApp() {
@@ -95,7 +97,7 @@ public final class BuildImageStep extends ImageStep {
         set("labels", labels);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

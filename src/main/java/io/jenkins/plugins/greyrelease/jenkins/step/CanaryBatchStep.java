@@ -5,13 +5,14 @@ import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code canaryBatch}: a release in batches; what each argument means says {@link StepCatalog#CANARY_BATCH}. */
+/**
+ * The {@code canaryBatch} step, which releases in batches. {@link StepCatalog#CANARY_BATCH} documents its parameters.
+ */
 public final class CanaryBatchStep extends NewVersionStep {
 
-    /** No argument is needed where the job has defaults. */
     @DataBoundConstructor
     public CanaryBatchStep() {
-        // missing arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getBatches() {
@@ -77,7 +78,7 @@ public final class CanaryBatchStep extends NewVersionStep {
         set("strict", strict);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -6,15 +6,14 @@ import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
 /**
- * {@code capacityAdvice}: what apps should request; what each argument means says
- * {@link CapacityAdviceArgs#SPEC}.
+ * The {@code capacityAdvice} step, which recommends resource requests for apps. {@link CapacityAdviceArgs#SPEC}
+ * documents its parameters.
  */
 public final class CapacityAdviceStep extends AdviceStep {
 
-    /** All arguments have setters. */
     @DataBoundConstructor
     public CapacityAdviceStep() {
-        // wrong arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getReport() {
@@ -53,7 +52,7 @@ public final class CapacityAdviceStep extends AdviceStep {
         set("zone", zone);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

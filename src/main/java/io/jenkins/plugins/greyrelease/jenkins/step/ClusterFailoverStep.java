@@ -6,15 +6,14 @@ import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
 /**
- * {@code clusterFailover}: moves apps to other clusters; what each argument means says
- * {@link ClusterFailoverArgs#SPEC}.
+ * The {@code clusterFailover} step, which moves apps to other clusters. {@link ClusterFailoverArgs#SPEC} documents its
+ * parameters.
  */
 public final class ClusterFailoverStep extends GreyStep {
 
-    /** Missing arguments are reported when the step starts. */
     @DataBoundConstructor
     public ClusterFailoverStep() {
-        // all arguments have setters, so that one error names all that are missing
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getFrom() {
@@ -107,7 +106,7 @@ public final class ClusterFailoverStep extends GreyStep {
         set("dryRun", dryRun);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -33,9 +33,9 @@ import org.jenkinsci.plugins.workflow.steps.StepContext;
 import org.jenkinsci.plugins.workflow.steps.StepExecution;
 
 /**
- * Runs a step whose work is a task, not a release. Nothing goes on without the run. After a restart of the controller
- * the task is simply carried out again, with the texts that it has stored; a block that is still running is not started
- * a second time. Running pipelines store this class name: never rename it.
+ * Executes a step that runs a task rather than a release. A task does not outlive its run. After a controller restart
+ * the task runs again with the notes that it has stored, but a block that is still running is not started a second
+ * time. Never rename this class, because running pipelines serialize its name.
  */
 final class ErrandExecution extends StepExecution {
     private static final long serialVersionUID = 1L;
@@ -46,7 +46,7 @@ final class ErrandExecution extends StepExecution {
     private final LinkedHashMap<String, Object> arguments;
     private final StepBlock block = new StepBlock();
     private LinkedHashMap<String, String> notes = new LinkedHashMap<>();
-    /** Why Jenkins stopped the step; null: it did not. */
+    /** The cause with which Jenkins stopped the step, or null if it was not stopped. */
     private volatile Throwable stopped;
 
     private transient volatile TaskRunner work;
@@ -58,7 +58,8 @@ final class ErrandExecution extends StepExecution {
     }
 
     /**
-     * An execution of a step whose arguments, with the job's defaults, are good; of a release, if they ask for one.
+     * Creates an execution after merging the arguments with the job's defaults and validating them. Returns a release
+     * execution if the arguments request a release.
      */
     static StepExecution of(GreyStep step, StepContext context) throws IOException, InterruptedException {
         Map<String, Object> arguments =
@@ -117,20 +118,23 @@ final class ErrandExecution extends StepExecution {
         surroundings().finishTask(outcome, block.failure().orElse(null), stopped);
     }
 
-    /** Jenkins saves the pipeline on another thread, while the step may store texts: so this is synchronized. */
+    /**
+     * Synchronizes on the notes, because Jenkins serializes the pipeline on another thread while the step may be
+     * changing them.
+     */
     private void writeObject(ObjectOutputStream out) throws IOException {
         synchronized (notes) {
             out.defaultWriteObject();
         }
     }
 
-    /** An older version stored no texts. */
+    /** Older versions did not serialize the notes. */
     private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
         in.defaultReadObject();
         notes = notes == null ? new LinkedHashMap<>() : notes;
     }
 
-    /** Stops the task: it begins nothing new, and the step ends when the calls under way have ended. */
+    /** Stops the task. It starts no new work, and the step ends when the calls in progress have completed. */
     @Override
     public void stop(Throwable cause) {
         stopped = cause;
@@ -150,7 +154,7 @@ final class ErrandExecution extends StepExecution {
         return new PipelineStepContext(getContext(), step);
     }
 
-    /** The build's log, workspace and block, for the task. */
+    /** Gives the task access to the build's log, workspace and block. */
     private final class Lent implements RunCallbacks {
         @Override
         public void log(String line) {
@@ -205,7 +209,7 @@ final class ErrandExecution extends StepExecution {
             return answer;
         }
 
-        /** Voters see the same summary after a restart. */
+        /** Stores the summary so that voters see the same text after a restart. */
         private void briefed(List<Message> lines) {
             String text = String.join("\n", Message.texts(lines));
             if (kept(BRIEFING).filter(text::equals).isEmpty()) {

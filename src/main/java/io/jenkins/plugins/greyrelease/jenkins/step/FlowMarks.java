@@ -24,9 +24,8 @@ import org.jenkinsci.plugins.workflow.graph.FlowNode;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
 
 /**
- * Finds the result that one run of a release's block has given the build. The build's own result is not enough: another
- * branch of {@code parallel} may have set it, or it may have been that bad before. So this reads the block's flow
- * nodes.
+ * Determines the build result that one execution of a release's block has set, by reading the block's flow nodes. The
+ * build's result alone is not enough, because another {@code parallel} branch or an earlier step may have set it.
  */
 final class FlowMarks {
     private static final String CATCH_ERROR = "catchError";
@@ -42,11 +41,11 @@ final class FlowMarks {
     }
 
     /**
-     * The worst result between the start of the block and a node in it.
+     * Returns the worst result set between the start of the block and a node in it.
      *
      * @param upTo the context of a step in the block, or of the block's end
-     * @param release the id of the release step's node
-     * @param before the build's result when the block started; null: unknown, because an older version started it
+     * @param release the ID of the release step's flow node
+     * @param before the build's result when the block started; null if an older version started the block
      */
     static Optional<BuildMark> worst(StepContext upTo, String release, Result before)
             throws IOException, InterruptedException {
@@ -54,7 +53,7 @@ final class FlowMarks {
         FlowNode last = upTo.get(FlowNode.class);
         Found worst = new Found(Result.SUCCESS, "");
         for (FlowNode node : sinceStartOfBlock(last, release)) {
-            // A step can also mark only its stage. Then the build's result is better than the node's.
+            // A step may mark only its stage, in which case the build's result is better than the node's.
             Found found = mark(node);
             if (found.result().isWorseThan(worst.result()) && !found.result().isWorseThan(now)) {
                 worst = found;
@@ -91,7 +90,7 @@ final class FlowMarks {
         FlowNode step = stepOf(node);
         String name = step.getDisplayFunctionName();
         if (name.equals(CATCH_ERROR)) {
-            // Its warning is the result of the stage, which differs from that of the build.
+            // The warning of catchError holds the stage result, which can differ from the build result.
             return new Found(
                     node.getError() == null ? Result.SUCCESS : buildResult(ArgumentsAction.getArguments(step)), name);
         }
@@ -100,7 +99,8 @@ final class FlowMarks {
     }
 
     /**
-     * The node with the step's name and arguments. A step with a block puts its error and warning on the block's end.
+     * Returns the node that has the step's name and arguments. A step with a block puts its error and warning on the
+     * block's end node.
      */
     private static FlowNode stepOf(FlowNode node) {
         return node instanceof BlockEndNode<?> end && end.getAction(BodyInvocationAction.class) != null
@@ -108,7 +108,7 @@ final class FlowMarks {
                 : node;
     }
 
-    /** As {@code CatchErrorStep} reads its parameter: null is SUCCESS, and an unknown name is FAILURE. */
+    /** Parses the parameter as {@code CatchErrorStep} does: null is SUCCESS, and an unknown name is FAILURE. */
     private static Result buildResult(Map<String, Object> arguments) {
         Object given = arguments.getOrDefault(BUILD_RESULT, Result.FAILURE);
         return given == null ? Result.SUCCESS : Result.fromString(given.toString());

@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Texts of a form as values of a Jenkinsfile, and back. */
+/** Converts between form input and Jenkinsfile argument values. */
 final class FormValues {
-    /** A command that is typed as a list with commas. The name of a program has no comma. */
+    /** Matches a command entered as a comma-separated list. A program name never contains a comma. */
     private static final Pattern LISTED_COMMAND = Pattern.compile("[\\w./-]+\\s*,.*");
 
     /** Quoted text, a single character or the spaces between two words. */
@@ -30,9 +30,9 @@ final class FormValues {
     private FormValues() {}
 
     /**
-     * The arguments of a submitted form.
+     * Returns the arguments of a submitted form.
      *
-     * @param fields the value of each field by its name; null if the form has no such field
+     * @param fields returns a field's value by name, or null if the form has no such field
      */
     static Map<String, Object> arguments(StepSpec spec, Function<String, Object> fields) {
         Map<String, Object> arguments = new LinkedHashMap<>();
@@ -46,8 +46,8 @@ final class FormValues {
     }
 
     /**
-     * Whether the text is an unchecked box, or repeats a placeholder that describes the default in words. A default
-     * that is a value is kept: leaving out the namespace {@code default} would select the job's default instead.
+     * Whether the text is an unchecked box, or repeats a placeholder that only describes the default. A default that is
+     * a real value is kept, because omitting the namespace {@code default} would select the job's default instead.
      */
     private static boolean meansNotGiven(Parameter<?> parameter, String text) {
         return text.equals(parameter.otherwise())
@@ -55,7 +55,10 @@ final class FormValues {
                         || Set.of("false", "none", "all", "always").contains(text));
     }
 
-    /** {@code 1, 50%, rest} as {@code [1, '50%', 'rest']}; a text that does not fit its type stays as it is. */
+    /**
+     * Converts text to the parameter's type, for example {@code 1, 50%, rest} to {@code [1, '50%', 'rest']}. Text that
+     * does not fit the type is returned unchanged.
+     */
     private static Object of(StepSpec spec, Parameter<?> parameter, String text) {
         return switch (parameter.type()) {
             case INTEGER, AMOUNT -> number(text);
@@ -97,12 +100,12 @@ final class FormValues {
         return items;
     }
 
-    /** Commas in the arguments of a command do not separate them. */
+    /** Parses a command. Commas inside its arguments are not separators. */
     private static Object command(StepSpec spec, String text) {
         if (LISTED_COMMAND.matcher(text).matches()) {
             return list(text, false);
         }
-        // podExec passes text to the container's shell. An image needs the single words.
+        // podExec passes a string to the container's shell, but an image needs separate arguments.
         return spec.equals(PodExecArgs.SPEC) ? text : words(text);
     }
 
@@ -139,7 +142,7 @@ final class FormValues {
         return values;
     }
 
-    /** An argument as a form shows it, so that saving the form unchanged keeps its meaning. */
+    /** Formats an argument for a form, so that saving the form unchanged preserves its meaning. */
     static String shown(StepSpec spec, String name, Object value) {
         if (value == null) {
             return "";
@@ -166,7 +169,7 @@ final class FormValues {
                 .findFirst();
     }
 
-    /** The problems of one field. Ignores fields with variables, whose values are known only in the run. */
+    /** Validates one field. Skips values that contain variables, which are resolved only at run time. */
     static List<String> problems(StepSpec spec, String name, String text) {
         return parameter(spec, name)
                 .map(parameter -> text == null || text.isBlank() || text.contains("$")

@@ -5,13 +5,15 @@ import io.jenkins.plugins.greyrelease.step.gitlab.GitlabReportArgs;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code gitlabReport}; what each argument means says {@link GitlabReportArgs#SPEC}. */
+/**
+ * The {@code gitlabReport} step, which reports releases to GitLab. {@link GitlabReportArgs#SPEC} documents its
+ * parameters.
+ */
 public final class GitlabReportStep extends GreyStep {
 
-    /** No argument is needed. */
     @DataBoundConstructor
     public GitlabReportStep() {
-        // wrong arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getProject() {
@@ -41,7 +43,7 @@ public final class GitlabReportStep extends GreyStep {
         set("apps", apps);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

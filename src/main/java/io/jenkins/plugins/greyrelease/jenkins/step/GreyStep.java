@@ -15,14 +15,14 @@ import org.jenkinsci.plugins.workflow.steps.StepContext;
 import org.jenkinsci.plugins.workflow.steps.StepExecution;
 
 /**
- * Base class of our steps: stores the arguments by name, exactly as given. Setters take any value, because Jenkins
- * would otherwise convert wrong values silently, such as text to {@code false}. All problems are reported together when
- * the step starts.
+ * Base class of this plugin's steps. It stores the arguments by name, exactly as given. Setters accept any type,
+ * because Jenkins would otherwise silently coerce invalid values, such as a string to {@code false}. All problems are
+ * reported together when the step starts.
  */
 public abstract class GreyStep extends Step {
     private final Map<String, Object> arguments = new LinkedHashMap<>();
 
-    /** Sets an argument, as a plain value; null and blank text count as not given. */
+    /** Sets an argument as a plain value. Null and blank strings are treated as not set. */
     protected final void set(String name, Object value) {
         Object given = value;
         if (value instanceof Unknown unknown) {
@@ -36,13 +36,15 @@ public abstract class GreyStep extends Step {
         }
     }
 
-    /** Sets an argument for which null and blank text differ from leaving it out; both are stored as empty text. */
+    /**
+     * Sets an argument for which null or a blank string differs from omitting it. Both are stored as an empty string.
+     */
     protected final void setEvenIfBlank(String name, Object value) {
         arguments.put(name, "");
         set(name, value);
     }
 
-    /** An argument as it was given; null if it was not. */
+    /** Returns an argument as it was given, or null if it was omitted. */
     protected final Object given(String name) {
         return arguments.get(name);
     }
@@ -57,7 +59,10 @@ public abstract class GreyStep extends Step {
         return specOf(getClass());
     }
 
-    /** Finds a step by the name of its class: {@code PdbGuardStep} and {@code PdbGuardBuilder} are {@code pdbGuard}. */
+    /**
+     * Finds a step by class name. For example, {@code PdbGuardStep} and {@code PdbGuardBuilder} map to
+     * {@code pdbGuard}.
+     */
     public static StepSpec specOf(Class<?> type) {
         String name = type.getSimpleName().replaceFirst("(Step|Builder)$", "");
         return StepCatalog.named(Character.toLowerCase(name.charAt(0)) + name.substring(1))
@@ -83,11 +88,7 @@ public abstract class GreyStep extends Step {
         }
     }
 
-    /**
-     * Checks that a step that needs a block has one.
-     *
-     * @throws AbortException if it has none
-     */
+    /** @throws AbortException if the step requires a block and has none */
     static void needBlock(StepSpec spec, boolean hasBlock) throws AbortException {
         if (spec.needsBlock() && !hasBlock) {
             throw new AbortException(spec.name() + " needs a block { … } and has none. Add one after its arguments;"

@@ -30,26 +30,27 @@ import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.StaplerResponse2;
 import org.kohsuke.stapler.verb.POST;
 
-/** Base class of our steps' descriptors: names, form, and checks of single fields. */
+/** Base class of this plugin's step descriptors. It provides the names, the form and field validation. */
 public abstract class GreyStepDescriptor extends StepDescriptor implements CustomDescribableModel {
-    /** Jenkins' own key for a single argument without a name. */
+    /** The key that Jenkins uses for a single unnamed argument. */
     private static final String UNNAMED = "<anonymous>";
 
     private final StepSpec spec = GreyStep.specOf(getClass().getEnclosingClass());
 
     /**
-     * Unknown arguments, hidden in a known one until the step starts and refuses them: Jenkins itself would only warn.
+     * Carries unknown arguments inside a known one until the step starts and rejects them. Jenkins itself would only
+     * log a warning.
      *
-     * @param names at least one
-     * @param value value of the known argument; null if it was not given
+     * @param names the unknown names; never empty
+     * @param value the value of the known argument; null if it was omitted
      */
     record Unknown(List<String> names, Object value) {}
 
     /**
-     * Declarative's validator accepts an unnamed argument only for a parameter that it then demands in every call. No
-     * step class can therefore pass it with both {@code metricGate('errors')} and {@code metricGate(measure: '1m')}.
-     * Such a step reports a different name to the validator, which skips calls of steps that it does not know. The step
-     * checks its arguments when it starts, as in a scripted Pipeline.
+     * The Declarative Pipeline validator accepts an unnamed argument only for a parameter that it then requires in
+     * every call. No step class can therefore pass validation for both {@code metricGate('errors')} and
+     * {@code metricGate(measure: '1m')}. Such a step reports a different name to the validator, which skips calls to
+     * unknown steps. The step validates its arguments when it starts, as in a scripted Pipeline.
      */
     @Override
     public final String getFunctionName() {
@@ -64,10 +65,11 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
     }
 
     /**
-     * Jenkins has no notion of an optional block. Its {@code DSL} calls this in {@code parseArgs} to learn whether a
-     * block may follow, and in {@code invokeStep}, only if none does, to learn whether one must. The second caller
-     * always gets false: a step that needs a block reports the missing one itself, without a stack trace. If a later
-     * Jenkins calls this differently, a call without a block fails before it changes anything.
+     * Jenkins has no notion of an optional block. Its {@code DSL} calls this method from {@code parseArgs} to find out
+     * whether a block is allowed. If the call has no block, it calls it again from {@code invokeStep} to find out
+     * whether one is required. That second call always returns false, so that a step can report a missing block itself,
+     * without a stack trace. If a later Jenkins version behaves differently, a call without a block fails before it
+     * changes anything.
      */
     @Override
     public final boolean takesImplicitBlockArgument() {
@@ -75,13 +77,13 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
             return false;
         }
         StackWalker.StackFrame caller = caller();
-        // The snippet generator writes a block into every call if it gets true, even where the step rejects one.
+        // For true, the snippet generator adds a block to every call, even if the step would reject it.
         return caller.getClassName().endsWith(".Snippetizer")
                 ? spec.needsBlock()
                 : !caller.getMethodName().equals("invokeStep");
     }
 
-    /** The caller of the method that calls this one. */
+    /** Returns the frame that called this method's caller. */
     private static StackWalker.StackFrame caller() {
         return StackWalker.getInstance()
                 .walk(frames -> frames.skip(2).findFirst())
@@ -93,7 +95,9 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
         return Set.of(Run.class, TaskListener.class, FlowNode.class);
     }
 
-    /** What tells this call from others of the step in lists: the question of an approval, or a gate's metric. */
+    /**
+     * Returns the label that distinguishes this call in step lists, such as an approval's question or a gate's metric.
+     */
     @Override
     public final String argumentsToString(Map<String, Object> arguments) {
         return spec.sole().map(arguments::get).orElse(null) instanceof String told
@@ -101,22 +105,24 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
                 : super.argumentsToString(arguments);
     }
 
-    /** The fields that the form shows first. */
+    /** The basic fields, which the form always shows. */
     public final List<FormField> getFirst() {
         return FormField.of(spec, true);
     }
 
-    /** All other fields. */
     public final List<FormField> getAdvanced() {
         return FormField.of(spec, false);
     }
 
-    /** The text of an argument in the form; empty without a step. */
+    /** Formats an argument for the form. Empty if the step is null. */
     public final String shown(GreyStep step, String name) {
         return step == null ? "" : FormValues.shown(spec, name, step.given(name));
     }
 
-    /** The help of the step or of a field. Other plugins read files, which are in English and name parameters. */
+    /**
+     * Serves the help for the step or a field, localized and with field labels. The static help files, which other
+     * plugins read, are in English and use parameter names.
+     */
     @Override
     public final void doHelp(StaplerRequest2 request, StaplerResponse2 response) throws IOException, ServletException {
         String name = request.getRestOfPath().replaceFirst("^/", "");
@@ -152,7 +158,7 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
         return known;
     }
 
-    /** Converts the form's texts to the values that a Jenkinsfile would have. */
+    /** Converts the form input to the values that a Jenkinsfile would have. */
     @Override
     public final Step newInstance(StaplerRequest2 req, JSONObject formData) throws FormException {
         return step(FormValues.arguments(spec, formData::opt));
@@ -171,7 +177,7 @@ public abstract class GreyStepDescriptor extends StepDescriptor implements Custo
         }
     }
 
-    /** Checks one field of the form; the rest of the path is its name. */
+    /** Validates one form field, whose name is the rest of the request path. */
     @POST
     public final FormValidation doCheckArgument(
             StaplerRequest2 request, @AncestorInPath Item item, @QueryParameter String value) {

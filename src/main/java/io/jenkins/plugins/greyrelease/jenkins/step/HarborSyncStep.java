@@ -5,13 +5,15 @@ import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code harborSync}: an image for other registries; what each argument means says {@link StepCatalog#HARBOR_SYNC}. */
+/**
+ * The {@code harborSync} step, which copies an image to other registries. {@link StepCatalog#HARBOR_SYNC} documents its
+ * parameters.
+ */
 public final class HarborSyncStep extends GreyStep {
 
-    /** No argument is needed where the job has defaults. */
     @DataBoundConstructor
     public HarborSyncStep() {
-        // missing arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getImage() {
@@ -68,7 +70,7 @@ public final class HarborSyncStep extends GreyStep {
         set("signed", signed);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -5,13 +5,14 @@ import io.jenkins.plugins.greyrelease.step.hpa.HpaPolicyArgs;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code hpaPolicy}: autoscalers; what each argument means says {@link HpaPolicyArgs#SPEC}. */
+/**
+ * The {@code hpaPolicy} step, which writes and checks autoscalers. {@link HpaPolicyArgs#SPEC} documents its parameters.
+ */
 public final class HpaPolicyStep extends AppStep {
 
-    /** No argument is needed where the job has defaults. */
     @DataBoundConstructor
     public HpaPolicyStep() {
-        // missing arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getMin() {
@@ -113,7 +114,7 @@ public final class HpaPolicyStep extends AppStep {
         set("dryRun", dryRun);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -5,7 +5,7 @@ import java.util.Objects;
 import jenkins.model.CauseOfInterruption;
 import org.jenkinsci.plugins.workflow.steps.FlowInterruptedException;
 
-/** The reason when our own code stops a step or its block. */
+/** The cause of interruption when this plugin stops a step or its block. */
 final class Interrupted extends CauseOfInterruption {
     private static final long serialVersionUID = 1L;
 
@@ -30,14 +30,14 @@ final class Interrupted extends CauseOfInterruption {
         return Objects.hash(why);
     }
 
-    /** Who or what interrupted, for a text after "stopped by". */
+    /** Describes the cause of an interruption, for use after "stopped by". */
     static String words(Throwable cause) {
         return cause instanceof FlowInterruptedException interrupted
                 ? InterruptionCauses.words(interrupted.getCauses(), message(cause))
                 : message(cause);
     }
 
-    /** The same as a whole sentence. */
+    /** Describes the cause as a full sentence. */
     static String sentence(Throwable cause) {
         return cause instanceof FlowInterruptedException interrupted
                 ? InterruptionCauses.sentence(interrupted.getCauses(), message(cause))

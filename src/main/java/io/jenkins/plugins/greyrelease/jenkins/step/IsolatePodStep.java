@@ -5,13 +5,14 @@ import io.jenkins.plugins.greyrelease.step.pod.IsolatePodArgs;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code isolatePod}: a pod for analysis; what each argument means says {@link IsolatePodArgs#SPEC}. */
+/**
+ * The {@code isolatePod} step, which isolates a pod for analysis. {@link IsolatePodArgs#SPEC} documents its parameters.
+ */
 public final class IsolatePodStep extends AppStep {
 
-    /** All arguments have setters. */
     @DataBoundConstructor
     public IsolatePodStep() {
-        // wrong arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getPod() {
@@ -50,7 +51,7 @@ public final class IsolatePodStep extends AppStep {
         set("force", force);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -38,7 +38,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
 
-/** The environment of an approval in Jenkins: the run's log, its inputs, its people, and the store of the record. */
+/**
+ * The environment of an approval in Jenkins: the run's log and inputs, the user directory, and storage for the record.
+ */
 final class JenkinsApprovalHost implements ApprovalHost {
     private static final Duration AGAIN = Duration.ofSeconds(30);
 
@@ -53,8 +55,8 @@ final class JenkinsApprovalHost implements ApprovalHost {
     private ApprovalRun approval;
 
     /**
-     * @param shown the summary for voters from before a restart; null: unknown
-     * @param keeper stores the summary for voters
+     * @param shown the voters' summary from before a restart, or null if there is none
+     * @param keeper stores the voters' summary
      */
     JenkinsApprovalHost(
             StepContext context,
@@ -72,7 +74,7 @@ final class JenkinsApprovalHost implements ApprovalHost {
         this.rounds = new VoteInputs(context, run, record.id());
     }
 
-    /** Sets the receiver of votes. Call it once, before anybody is asked. */
+    /** Sets the receiver of votes. Call this once, before any vote is requested. */
     void votes(ApprovalRun taker) {
         approval = taker;
     }
@@ -87,7 +89,7 @@ final class JenkinsApprovalHost implements ApprovalHost {
         return ReleaseManager.get().scheduler();
     }
 
-    /** Another thread: looking people up in the security realm may take a while. */
+    /** Votes are counted on a separate thread, because lookups in the security realm can be slow. */
     @Override
     public Executor counting() {
         return Computer.threadPoolForRemoting;
@@ -98,7 +100,7 @@ final class JenkinsApprovalHost implements ApprovalHost {
         return people;
     }
 
-    /** The batch whose check contains the step. Another batch has its own check and its own approval. */
+    /** Identifies the batch whose check contains the step. Each batch has its own check and approval. */
     @Override
     public VoteSubject ballot() {
         return ballot;
@@ -125,7 +127,7 @@ final class JenkinsApprovalHost implements ApprovalHost {
         return surroundings.buildMark().map(mark -> mark.warning(release()));
     }
 
-    /** Shows the question while the rest of it is being found out. */
+    /** Shows a short form of the question while the details are still being collected. */
     void showSoon(VoteRequest question) {
         try {
             rounds.showSoon(question, answer -> vote(answer, question));
@@ -140,7 +142,7 @@ final class JenkinsApprovalHost implements ApprovalHost {
     public void show(VoteRequest question) {
         CompletableFuture<Release> underWay = ReleaseManager.get().underWay(run, ballot.release());
         if (!ballot.ofRelease() || underWay.isDone() && !underWay.isCompletedExceptionally()) {
-            // only then is it known here how the batch went
+            // the batch's results are available in this process only once its check has started
             keeper.accept(briefing());
         }
         try {
@@ -153,7 +155,7 @@ final class JenkinsApprovalHost implements ApprovalHost {
         }
     }
 
-    /** Runs on the thread of the request, where the voter is logged in. */
+    /** Runs on the request thread, where the voter is authenticated. */
     private void vote(VoteInputs.Answer answer, VoteRequest question) {
         Vote vote = new Vote(
                 answer.person(),
@@ -191,7 +193,7 @@ final class JenkinsApprovalHost implements ApprovalHost {
         }
         if (record.ballot().ofRelease()) {
             Release.ApprovalNote note = ApprovalNotes.note(record, news);
-            // after a restart, votes may come before the release has been continued
+            // after a restart, votes may arrive before the release has resumed
             noted = noted.handle((before, failure) -> ReleaseManager.get().underWay(run, ballot.release()))
                     .thenCompose(underWay -> underWay)
                     .thenAccept(release -> release.approval(note));

@@ -5,13 +5,15 @@ import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code jiraChange}: a change ticket in Jira; what each argument means says {@link StepCatalog#JIRA_CHANGE}. */
+/**
+ * The {@code jiraChange} step, which links a run to a Jira change ticket. {@link StepCatalog#JIRA_CHANGE} documents its
+ * parameters.
+ */
 public final class JiraChangeStep extends GreyStep {
 
-    /** No argument is needed. */
     @DataBoundConstructor
     public JiraChangeStep() {
-        // wrong arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getIssue() {
@@ -95,7 +97,7 @@ public final class JiraChangeStep extends GreyStep {
         set("comment", comment);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

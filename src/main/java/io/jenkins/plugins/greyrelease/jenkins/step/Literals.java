@@ -27,7 +27,7 @@ final class Literals {
         this.text = text;
     }
 
-    /** The list or map that the whole text denotes; empty if it denotes neither. */
+    /** Parses the whole text as a list or map. Empty if it is neither. */
     static Optional<Object> read(String text) {
         Literals reader = new Literals(text);
         try {
@@ -41,7 +41,7 @@ final class Literals {
         }
     }
 
-    /** A plain value on one line, in the notation that {@link #read} accepts. */
+    /** Formats a plain value on one line, in the notation that {@link #read} accepts. */
     static String write(Object value) {
         if (value instanceof List<?> list) {
             return list.stream().map(Literals::write).collect(Collectors.joining(", ", "[", "]"));
@@ -70,7 +70,7 @@ final class Literals {
                 + "'";
     }
 
-    /** Reads from behind an opening bracket to behind its closing bracket. */
+    /** Parses a list or map whose opening bracket has been consumed, including its closing bracket. */
     private Object collection(int depth) {
         if (depth > MAX_DEPTH) {
             throw new IllegalArgumentException("nested too deeply");

@@ -5,10 +5,12 @@ import io.jenkins.plugins.greyrelease.step.gate.LogGateArgs;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code logGate}: compares two versions by their logs; what each argument means says {@link LogGateArgs#SPEC}. */
+/**
+ * The {@code logGate} step, which compares two versions by their logs. {@link LogGateArgs#SPEC} documents its
+ * parameters.
+ */
 public final class LogGateStep extends VersionGateStep {
 
-    /** @param pattern see {@link LogGateArgs#SPEC} */
     @DataBoundConstructor
     public LogGateStep(Object pattern) {
         set("pattern", pattern);
@@ -27,7 +29,7 @@ public final class LogGateStep extends VersionGateStep {
         set("container", container);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

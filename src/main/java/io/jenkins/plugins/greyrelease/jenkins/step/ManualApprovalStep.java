@@ -8,12 +8,11 @@ import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
 /**
- * {@code manualApproval}: waits until people approve; what each argument means says
- * {@link StepCatalog#MANUAL_APPROVAL}.
+ * The {@code manualApproval} step, which waits for approval. {@link StepCatalog#MANUAL_APPROVAL} documents its
+ * parameters.
  */
 public final class ManualApprovalStep extends GreyStep {
 
-    /** @param message see {@link StepCatalog#MANUAL_APPROVAL} */
     @DataBoundConstructor
     public ManualApprovalStep(Object message) {
         set("message", message);
@@ -154,7 +153,7 @@ public final class ManualApprovalStep extends GreyStep {
         set("windowZone", windowZone);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -6,8 +6,8 @@ import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
 /**
- * {@code metricGate}: compares two versions by their metrics; what each argument means says
- * {@link MetricGateArgs#SPEC}.
+ * The {@code metricGate} step, which compares two versions by their metrics. {@link MetricGateArgs#SPEC} documents its
+ * parameters.
  */
 public final class MetricGateStep extends VersionGateStep {
 
@@ -137,7 +137,7 @@ public final class MetricGateStep extends VersionGateStep {
         set("onTooFew", onTooFew);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

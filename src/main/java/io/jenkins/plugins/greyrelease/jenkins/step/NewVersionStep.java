@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** Base class of the steps that release a new version: the arguments that a rollback does not have. */
+/** Base class of the steps that release a new version. It declares the arguments that a rollback does not have. */
 public abstract class NewVersionStep extends ReleaseStep {
 
     public Object getImage() {

@@ -5,13 +5,12 @@ import io.jenkins.plugins.greyrelease.step.node.NodeLabelsArgs;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code nodeLabels}: labels many nodes; what each argument means says {@link NodeLabelsArgs#SPEC}. */
+/** The {@code nodeLabels} step, which labels nodes in bulk. {@link NodeLabelsArgs#SPEC} documents its parameters. */
 public final class NodeLabelsStep extends GreyStep {
 
-    /** All arguments have setters. */
     @DataBoundConstructor
     public NodeLabelsStep() {
-        // wrong arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getFile() {
@@ -59,7 +58,7 @@ public final class NodeLabelsStep extends GreyStep {
         set("force", force);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

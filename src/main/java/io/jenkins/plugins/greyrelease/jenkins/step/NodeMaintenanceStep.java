@@ -6,15 +6,14 @@ import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
 /**
- * {@code nodeMaintenance}: drains nodes in rounds; what each argument means says
- * {@link NodeMaintenanceArgs#SPEC}.
+ * The {@code nodeMaintenance} step, which drains nodes in rounds. {@link NodeMaintenanceArgs#SPEC} documents its
+ * parameters.
  */
 public final class NodeMaintenanceStep extends GreyStep {
 
-    /** Missing arguments are reported when the step starts. */
     @DataBoundConstructor
     public NodeMaintenanceStep() {
-        // all arguments have setters, so that one error names all that are missing
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getCluster() {
@@ -116,7 +115,7 @@ public final class NodeMaintenanceStep extends GreyStep {
         set("dryRun", dryRun);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

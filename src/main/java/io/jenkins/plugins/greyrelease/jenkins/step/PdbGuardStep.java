@@ -5,13 +5,12 @@ import io.jenkins.plugins.greyrelease.step.disruption.PdbGuardArgs;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code pdbGuard}: disruption budgets; what each argument means says {@link PdbGuardArgs#SPEC}. */
+/** The {@code pdbGuard} step, which checks PodDisruptionBudgets. {@link PdbGuardArgs#SPEC} documents its parameters. */
 public final class PdbGuardStep extends AppStep {
 
-    /** No argument is needed. */
     @DataBoundConstructor
     public PdbGuardStep() {
-        // wrong arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getMaxUnavailable() {
@@ -41,7 +40,7 @@ public final class PdbGuardStep extends AppStep {
         set("failOn", failOn);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -40,9 +40,9 @@ import org.jenkinsci.plugins.workflow.steps.FlowInterruptedException;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
 
 /**
- * Access to the pipeline for our steps: log, workspace, block, and the end of the step.
+ * Gives this plugin's steps access to the pipeline: log, workspace, block and step completion.
  *
- * @param step its name
+ * @param step the step's name
  */
 record PipelineStepContext(StepContext context, String step) {
     private static final Logger LOGGER = Logger.getLogger(PipelineStepContext.class.getName());
@@ -56,7 +56,8 @@ record PipelineStepContext(StepContext context, String step) {
     }
 
     /**
-     * Logs a line of a step that has these arguments. The lines of parallel branches mix, so there it names the app.
+     * Logs a line for a step with these arguments. Inside a parallel branch the line is prefixed with the app, because
+     * the branches' output is interleaved.
      */
     void log(Map<String, Object> arguments, String line) {
         Object app = arguments.get("app");
@@ -128,8 +129,8 @@ record PipelineStepContext(StepContext context, String step) {
     }
 
     /**
-     * The agent of the {@code node} block around the step. If Jenkins' Kubernetes plugin created it, its pod has the
-     * same name.
+     * Returns the agent of the enclosing {@code node} block. If the Kubernetes plugin created the agent, its pod has
+     * the same name.
      */
     Optional<String> agent() {
         return Optional.of(variable("NODE_NAME")).filter(name -> !name.isEmpty());
@@ -144,7 +145,7 @@ record PipelineStepContext(StepContext context, String step) {
         }
     }
 
-    /** The worst result that the check around the step has given the build so far. */
+    /** Returns the worst build result that the enclosing check has set so far. */
     Optional<BuildMark> buildMark() {
         try {
             return ReleaseBlocks.markAround(context);
@@ -153,7 +154,7 @@ record PipelineStepContext(StepContext context, String step) {
         }
     }
 
-    /** A variable of the step's environment; empty if it is not set. */
+    /** Returns an environment variable of the step, or an empty string if it is not set. */
     private String variable(String name) {
         try {
             return Optional.ofNullable(context.get(EnvVars.class))
@@ -193,7 +194,7 @@ record PipelineStepContext(StepContext context, String step) {
                 : node.getParents().stream().findFirst().orElse(null);
     }
 
-    /** Saves the step's state with the run. Completes when that is done; a failure is logged with what is lost. */
+    /** Saves the step's state with the run. A failure is logged, and the future still completes normally. */
     CompletableFuture<Void> save() {
         CompletableFuture<Void> done = new CompletableFuture<>();
         Futures.addCallback(
@@ -218,7 +219,7 @@ record PipelineStepContext(StepContext context, String step) {
         return done;
     }
 
-    /** Starts a run of the block, for {@link StepBlock}. */
+    /** Starts an execution of the block, for {@link StepBlock}. */
     BodyExecution body(Map<String, String> environment, String label, BodyExecutionCallback callback)
             throws IOException, InterruptedException {
         EnvironmentExpander expander = EnvironmentExpander.merge(
@@ -233,8 +234,8 @@ record PipelineStepContext(StepContext context, String step) {
     /**
      * Ends the step.
      *
-     * @param fromBlock the last exception of the block; null: none
-     * @param stopped why Jenkins stopped the step; null: it did not
+     * @param fromBlock the block's last exception, or null
+     * @param stopped the cause with which Jenkins stopped the step, or null
      */
     void finish(StepOutcome outcome, Throwable fromBlock, Throwable stopped) {
         String message = Printable.entry(outcome.message());
@@ -251,8 +252,8 @@ record PipelineStepContext(StepContext context, String step) {
     }
 
     /**
-     * Ends the step of a task, as {@link #finish} does. The task's message says in which state it leaves the clusters,
-     * so it is logged if the step ends with the exception of Jenkins or of the block instead.
+     * Ends a task's step like {@link #finish}. The task's message describes the state in which it leaves the clusters.
+     * The message is therefore logged if the step ends with an exception from Jenkins or the block instead.
      */
     void finishTask(StepOutcome outcome, Throwable fromBlock, Throwable stopped) {
         boolean isAborted = outcome.status() == StepOutcome.Status.ABORTED;
@@ -268,7 +269,7 @@ record PipelineStepContext(StepContext context, String step) {
         try {
             Run<?, ?> run = context.get(Run.class);
             FailoversAction.show(run, context.get(FlowNode.class).getId(), moves);
-            // After a restart, the step reports the moves in progress again. Only their end has to be on disk.
+            // After a restart, the step reports the moves in progress again, so only their final state has to be saved.
             if (moves.stream().noneMatch(move -> move.state() == MoveProgress.State.MOVING)) {
                 run.save();
             }
@@ -288,7 +289,7 @@ record PipelineStepContext(StepContext context, String step) {
         }
     }
 
-    /** The exception to end the step with. If the block caused the end, it is the block's own exception. */
+    /** Returns the exception to end the step with. If the block caused the end, this is the block's own exception. */
     private static Throwable thrown(String message, boolean aborted, Throwable fromBlock, Throwable stopped) {
         return foreign(aborted, fromBlock, stopped)
                 .orElseGet(() -> aborted
@@ -296,7 +297,7 @@ record PipelineStepContext(StepContext context, String step) {
                         : new AbortException(message));
     }
 
-    /** The exception of the block or of Jenkins that caused the end; empty if the step itself did. */
+    /** Returns the exception from the block or Jenkins that ended the step. Empty if the step ended by itself. */
     private static Optional<Throwable> foreign(boolean aborted, Throwable fromBlock, Throwable stopped) {
         if (fromBlock != null && fromBlock instanceof FlowInterruptedException == aborted) {
             return Optional.of(fromBlock);

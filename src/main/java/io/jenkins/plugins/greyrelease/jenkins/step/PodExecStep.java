@@ -5,13 +5,12 @@ import io.jenkins.plugins.greyrelease.step.pod.PodExecArgs;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code podExec}: a command in pods; what each argument means says {@link PodExecArgs#SPEC}. */
+/** The {@code podExec} step, which runs a command in pods. {@link PodExecArgs#SPEC} documents its parameters. */
 public final class PodExecStep extends AppStep {
 
-    /** All arguments have setters. */
     @DataBoundConstructor
     public PodExecStep() {
-        // wrong arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getCommand() {
@@ -95,7 +94,7 @@ public final class PodExecStep extends AppStep {
         set("onFailure", onFailure);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -5,13 +5,15 @@ import io.jenkins.plugins.greyrelease.step.node.RackSpreadArgs;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code rackSpread}: apps by rack; what each argument means says {@link RackSpreadArgs#SPEC}. */
+/**
+ * The {@code rackSpread} step, which checks how apps are spread over racks. {@link RackSpreadArgs#SPEC} documents its
+ * parameters.
+ */
 public final class RackSpreadStep extends AdviceStep {
 
-    /** All arguments have setters. */
     @DataBoundConstructor
     public RackSpreadStep() {
-        // wrong arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getLabel() {
@@ -32,7 +34,7 @@ public final class RackSpreadStep extends AdviceStep {
         set("share", share);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

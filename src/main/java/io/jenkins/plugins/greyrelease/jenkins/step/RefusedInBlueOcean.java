@@ -9,13 +9,13 @@ import org.kohsuke.stapler.StaplerRequest2;
 import org.kohsuke.stapler.StaplerResponse2;
 
 /**
- * Tells a voter in Blue Ocean that a vote does not count. Blue Ocean does not show the log of a step that asks, but it
- * shows the message of an error in this form.
+ * Informs a voter in Blue Ocean that a vote was not counted. Blue Ocean does not show the log of a step that waits for
+ * input, but it does show the message of an error response in this format.
  */
 final class RefusedInBlueOcean extends RuntimeException implements HttpResponse {
     private static final long serialVersionUID = 1L;
 
-    /** @param message in the reader's language */
+    /** @param message the localized message */
     RefusedInBlueOcean(String message) {
         super(message);
     }

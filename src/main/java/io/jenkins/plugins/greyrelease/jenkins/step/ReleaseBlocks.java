@@ -15,14 +15,17 @@ import org.jenkinsci.plugins.workflow.graph.FlowNode;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
 
 /**
- * Finds the batch in whose block a step runs, through the step's enclosing flow nodes, which a pipeline cannot forge.
+ * Finds the batch in whose block a step runs. It uses the step's enclosing flow nodes, which a pipeline cannot forge.
  *
- * <p>Nothing is stored for this, so it also works in pipelines that an older version has stored. A release step
- * registers its block again when it resumes. Jenkins resumes outer steps before inner ones, and starts no new step
- * until all have resumed.
+ * <p>Nothing is persisted, so this also works in pipelines that an older version saved. A release step registers its
+ * block again when it resumes. Jenkins resumes outer steps before inner ones, and starts no new step until all have
+ * resumed.
  */
 final class ReleaseBlocks {
-    /** By run and by the id of the release step's node. A block refers to its run, so both references are weak. */
+    /**
+     * Keyed by run, then by the flow node ID of the release step. A block references its run, so both references are
+     * weak.
+     */
     private static final Map<Object, Map<String, WeakReference<StepBlock>>> BLOCKS = new WeakHashMap<>();
 
     private ReleaseBlocks() {}
@@ -36,19 +39,19 @@ final class ReleaseBlocks {
         BLOCKS.computeIfAbsent(run, first -> new HashMap<>()).put(node, new WeakReference<>(block));
     }
 
-    /** The batch of the innermost release around the step that has this context. */
+    /** Returns the batch of the innermost release that encloses the step. */
     static Optional<EnclosingBatch> around(StepContext step) throws IOException, InterruptedException {
         return around(step.get(Run.class), step.get(FlowNode.class).getAllEnclosingIds());
     }
 
-    /** The worst result that the check around the step that has this context has given the build so far. */
+    /** Returns the worst build result that the check enclosing the step has set so far. */
     static Optional<BuildMark> markAround(StepContext step) throws IOException, InterruptedException {
         Optional<StepBlock> block =
                 innermost(step.get(Run.class), step.get(FlowNode.class).getAllEnclosingIds());
         return block.isPresent() ? block.get().mark(step) : Optional.empty();
     }
 
-    /** @param enclosing ids of flow nodes, innermost first */
+    /** @param enclosing flow node IDs, innermost first */
     static Optional<EnclosingBatch> around(Object run, List<String> enclosing) {
         return innermost(run, enclosing).flatMap(StepBlock::batch);
     }

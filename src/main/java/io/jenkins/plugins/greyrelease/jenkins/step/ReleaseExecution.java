@@ -23,8 +23,8 @@ import org.jenkinsci.plugins.workflow.steps.StepContext;
 import org.jenkinsci.plugins.workflow.steps.StepExecution;
 
 /**
- * Runs a step that waits for a release. The release belongs to the {@link ReleaseManager}; this class only gives it
- * log, workspace and block, and finds it again after a restart.
+ * Executes a step that waits for a release. The {@link ReleaseManager} owns the release. This class only provides the
+ * log, workspace and block, and reattaches to the release after a restart.
  */
 final class ReleaseExecution extends StepExecution {
     private static final long serialVersionUID = 1L;
@@ -32,9 +32,12 @@ final class ReleaseExecution extends StepExecution {
     private final String step;
     private final LinkedHashMap<String, Object> arguments;
     private final StepBlock block = new StepBlock();
-    /** Id of the managed release; null before it has begun. Running pipelines store the field's name. */
+    /**
+     * The ID of the managed release, or null before it starts. Never rename this field, because running pipelines
+     * serialize it.
+     */
     private volatile String undertaking;
-    /** Why Jenkins stopped the step; null: it did not. */
+    /** The cause with which Jenkins stopped the step, or null if it was not stopped. */
     private volatile Throwable stopped;
 
     private ReleaseExecution(StepContext context, String step, Map<String, Object> arguments) {
@@ -43,7 +46,7 @@ final class ReleaseExecution extends StepExecution {
         this.arguments = new LinkedHashMap<>(arguments);
     }
 
-    /** An execution of a step whose arguments, with the job's defaults, are good. */
+    /** Creates an execution after merging the arguments with the job's defaults and validating them. */
     static ReleaseExecution of(GreyStep step, StepContext context) throws IOException, InterruptedException {
         Map<String, Object> arguments =
                 JobDefaults.under(context.get(Run.class).getParent(), step.spec(), step.arguments());
@@ -51,7 +54,7 @@ final class ReleaseExecution extends StepExecution {
         return of(step.spec(), arguments, context);
     }
 
-    /** The same with all arguments; a block is not needed. */
+    /** Creates an execution from complete arguments, without requiring a block. */
     static ReleaseExecution of(StepSpec step, Map<String, Object> arguments, StepContext context)
             throws AbortException {
         GreyStep.read(arguments, given -> ReleaseRequest.of(step, given));
@@ -86,7 +89,7 @@ final class ReleaseExecution extends StepExecution {
         }
     }
 
-    /** Only stops the release: the step ends when the release has ended. */
+    /** Only aborts the release. The step ends when the release has ended. */
     @Override
     public void stop(Throwable cause) {
         stopped = cause;
@@ -112,7 +115,7 @@ final class ReleaseExecution extends StepExecution {
         return new PipelineStepContext(getContext(), step);
     }
 
-    /** The run's log, workspace and block, for the release. */
+    /** Gives the release access to the run's log, workspace and block. */
     private final class Waiting implements RunCallbacks {
         @Override
         public void log(String line) {

@@ -4,7 +4,7 @@ import org.jenkinsci.plugins.workflow.steps.StepContext;
 import org.jenkinsci.plugins.workflow.steps.StepExecution;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** Base class of the steps that release an app or roll it back: the arguments that they share. */
+/** Base class of the steps that release an app or roll it back. It declares their shared arguments. */
 public abstract class ReleaseStep extends AppStep {
 
     @Override

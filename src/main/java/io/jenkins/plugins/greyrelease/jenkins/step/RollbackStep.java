@@ -5,13 +5,15 @@ import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code rollback}: rolls back to an earlier version; what each argument means says {@link StepCatalog#ROLLBACK}. */
+/**
+ * The {@code rollback} step, which rolls back to an earlier version. {@link StepCatalog#ROLLBACK} documents its
+ * parameters.
+ */
 public final class RollbackStep extends ReleaseStep {
 
-    /** No argument is needed where the job has defaults. */
     @DataBoundConstructor
     public RollbackStep() {
-        // missing arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getTo() {
@@ -27,7 +29,10 @@ public final class RollbackStep extends ReleaseStep {
         return given("release");
     }
 
-    /** Null means that nothing was released, so it must not turn the call into a rollback to the version before. */
+    /**
+     * Null means that nothing was released. It must not be treated as omitted, which would roll back to the previous
+     * version.
+     */
     @DataBoundSetter
     public void setRelease(Object release) {
         setEvenIfBlank("release", release);
@@ -51,7 +56,7 @@ public final class RollbackStep extends ReleaseStep {
         set("spread", spread);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

@@ -10,11 +10,11 @@ import org.jenkinsci.plugins.workflow.steps.StepContext;
 import org.kohsuke.stapler.Stapler;
 import org.kohsuke.stapler.StaplerRequest2;
 
-/** The step context for one input of {@code manualApproval}: turns the result of the input into a vote. */
+/** The step context for one input of {@code manualApproval}. It converts the input's result to a vote. */
 final class RoundContext extends StepContext {
     private static final long serialVersionUID = 1L;
 
-    /** Fields of an answer. */
+    /** The field names and values of a submitted input. */
     static final String VOTE = "vote";
 
     static final String COMMENT = "comment";
@@ -25,12 +25,12 @@ final class RoundContext extends StepContext {
     private final boolean quiet;
     private final transient Taker taker;
 
-    /** Receives the answer, on the thread of the request. */
+    /** Receives the vote on the request thread. */
     interface Taker {
         void said(boolean yes, String comment);
     }
 
-    /** @param quiet whether the input itself writes nothing to the log */
+    /** @param quiet whether to suppress the input's own log output */
     RoundContext(StepContext own, boolean quiet, Taker taker) {
         this.own = own;
         this.quiet = quiet;
@@ -46,7 +46,7 @@ final class RoundContext extends StepContext {
                 comment == null ? "" : comment.toString().strip());
     }
 
-    /** Aborting an input is a no. Its comment is only in the request. */
+    /** Aborting an input counts as a rejection. The comment is then available only from the request. */
     @Override
     public void onFailure(Throwable thrown) {
         StaplerRequest2 request = Stapler.getCurrentRequest2();

@@ -22,8 +22,8 @@ import org.jenkinsci.plugins.workflow.graph.FlowNode;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
 
 /**
- * What a step asks people, from the first question to the decision. The record is stored with the run; after a restart
- * the step makes this again and goes on from the record. Methods may block.
+ * One approval in a run, from the first request to the decision. The record is stored with the run. After a restart,
+ * the step recreates this object and resumes from the record. Methods may block.
  */
 final class RunApproval {
     private final Run<?, ?> run;
@@ -38,16 +38,16 @@ final class RunApproval {
         this.approval = approval;
     }
 
-    /** The id of what a step asks. */
+    /** Returns the ID of a step's approval. */
     static String id(StepContext context) throws IOException, InterruptedException {
         return "Approval" + context.get(FlowNode.class).getId();
     }
 
     /**
-     * Stores the record before anybody is asked.
+     * Creates the approval, and stores its record before any vote is requested.
      *
-     * @param shown the summary for voters from before a restart; null: unknown
-     * @param keeper stores the summary for voters
+     * @param shown the voters' summary from before a restart, or null if there is none
+     * @param keeper stores the voters' summary
      */
     static RunApproval of(
             StepContext context,
@@ -80,7 +80,7 @@ final class RunApproval {
         return begins;
     }
 
-    /** Asks, or goes on after a restart. */
+    /** Requests votes, or resumes after a restart. */
     CompletableFuture<StepOutcome> start() {
         Approval record = approval.approval();
         OpenApprovals.get().add(run::getExternalizableId, record.id(), new OpenApprovals.Open(approval, people));
@@ -92,12 +92,12 @@ final class RunApproval {
                 .whenComplete((outcome, broken) -> OpenApprovals.get().remove(run.getExternalizableId(), record.id()));
     }
 
-    /** Takes the question back. */
+    /** Withdraws the approval request. */
     void withdraw(Message why) {
         approval.withdraw(why);
     }
 
-    /** How it stands. */
+    /** Describes the current state. */
     String words() {
         return approval.approval().words();
     }

@@ -5,13 +5,15 @@ import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** {@code sonarGate}: a quality gate of SonarQube; what each argument means says {@link StepCatalog#SONAR_GATE}. */
+/**
+ * The {@code sonarGate} step, which checks a SonarQube quality gate. {@link StepCatalog#SONAR_GATE} documents its
+ * parameters.
+ */
 public final class SonarGateStep extends GreyStep {
 
-    /** No argument is needed. */
     @DataBoundConstructor
     public SonarGateStep() {
-        // wrong arguments are reported when the step starts
+        // all arguments have setters and are validated together when the step starts
     }
 
     public Object getProject() {
@@ -68,7 +70,7 @@ public final class SonarGateStep extends GreyStep {
         set("onFailure", onFailure);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

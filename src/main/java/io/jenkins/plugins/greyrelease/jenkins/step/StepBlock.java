@@ -21,10 +21,10 @@ import org.jenkinsci.plugins.workflow.steps.FlowInterruptedException;
 import org.jenkinsci.plugins.workflow.steps.StepContext;
 
 /**
- * Runs the block of a step, once for each batch and one at a time. Stored with the running pipeline: after a restart of
- * the controller, a block that is still running is not started a second time.
+ * Executes a step's block once per batch, one execution at a time. It is serialized with the pipeline, so that a block
+ * that is still running after a controller restart is not started a second time.
  *
- * <p>Thread-safe: called on the release's threads and on the pipeline's.
+ * <p>Thread-safe, because both the release's threads and the pipeline's thread call it.
  */
 final class StepBlock implements Serializable {
     private static final long serialVersionUID = 1L;
@@ -35,46 +35,47 @@ final class StepBlock implements Serializable {
     private static final Set<String> DESCRIPTIVE =
             Set.of("GREY_BATCHES", "GREY_SELECTOR", "GREY_STABLE_SELECTOR", "GREY_PREVIEW");
 
-    /** The variables of the run that is under way; null: none is. */
+    /** The variables of the current execution, or null if the block is not running. */
     private LinkedHashMap<String, String> environment;
 
     private BodyExecution body;
-    /** Whether the result of the run under way is no longer needed. */
+    /** Whether the result of the current execution is no longer needed. */
     private boolean unwanted;
     /**
-     * The variables of the last run, if its result has to outlive this process: it has passed, or nobody has received
-     * it. The release may not have stored a passed check in a cluster yet.
+     * The variables of the last execution, if its result must survive a restart. That is the case if the result has not
+     * been delivered yet. It is also the case if the check passed, because the release may not have recorded that in a
+     * cluster yet.
      */
     private LinkedHashMap<String, String> unheard;
 
-    /** The exception of the last run; null: it passed. */
+    /** The exception of the last execution, or null if it passed. */
     private Throwable failure;
 
-    /** The result that the last run has given the build; null: none. */
+    /** The build result that the last execution set, or null if it set none. */
     private BuildMark mark;
 
-    /** The id of the release step's node; null if the block is not a check. */
+    /** The flow node ID of the release step, or null if the block is not a check. */
     private volatile String releaseNode;
 
-    /** The name of the build's result when the run started; null: unknown. */
+    /** The name of the build result when the execution started, or null if unknown. */
     private volatile String resultBefore;
 
-    /** Whether this process has received the result of the last run. */
+    /** Whether the result of the last execution has been delivered in this process. */
     private transient boolean isHeard;
 
     private transient CompletableFuture<Verdict> asked;
     private transient Runnable next;
 
-    /** Starts a run of the block in the pipeline. */
+    /** Starts an execution of the block in the pipeline. */
     interface Starter {
         BodyExecution start(Map<String, String> environment, String label, BodyExecutionCallback callback)
                 throws IOException, InterruptedException;
     }
 
     /**
-     * Runs the block, or waits for a run of the same batch that is under way since before a restart.
+     * Executes the block, or waits for an execution for the same batch that started before a restart.
      *
-     * @return cancelling it interrupts the run
+     * @return the verdict; cancelling the future interrupts the execution
      */
     synchronized CompletableFuture<Verdict> run(Starter starter, Map<String, String> batch, String label) {
         CompletableFuture<Verdict> verdict = new CompletableFuture<>();
@@ -97,7 +98,7 @@ final class StepBlock implements Serializable {
     }
 
     /**
-     * Whether a stored run is of this batch. Another version of the plugin may have given it more variables, or fewer.
+     * Whether a stored execution belongs to this batch. Another plugin version may have set more or fewer variables.
      */
     private static boolean isSame(Map<String, String> batch, Map<String, String> stored) {
         return stored != null
@@ -106,7 +107,7 @@ final class StepBlock implements Serializable {
                         .allMatch(each -> each.getValue().equals(stored.getOrDefault(each.getKey(), each.getValue())));
     }
 
-    /** Calls {@code then} when no run is under way: at once, or after interrupting the present one. */
+    /** Calls {@code then} once the block is idle: immediately, or after interrupting the current execution. */
     synchronized void whenIdle(Runnable then) {
         if (environment == null) {
             then.run();
@@ -121,12 +122,12 @@ final class StepBlock implements Serializable {
         return Optional.ofNullable(environment).flatMap(EnclosingBatch::of);
     }
 
-    /** Makes the block a check, whose effect on the build's result is reported. */
+    /** Marks the block as a check, so that its effect on the build result is reported. */
     void watchResults(String node) {
         releaseNode = node;
     }
 
-    /** The worst result that the current run has given the build, up to the node of this context. */
+    /** Returns the worst build result that the current execution has set, up to the context's flow node. */
     Optional<BuildMark> mark(StepContext upTo) throws IOException, InterruptedException {
         String before = resultBefore;
         return releaseNode == null
@@ -134,7 +135,7 @@ final class StepBlock implements Serializable {
                 : FlowMarks.worst(upTo, releaseNode, before == null ? null : Result.fromString(before));
     }
 
-    /** The exception of the last run; empty if it passed. */
+    /** The exception of the last execution; empty if it passed. */
     synchronized Optional<Throwable> failure() {
         return Optional.ofNullable(failure);
     }
@@ -204,7 +205,7 @@ final class StepBlock implements Serializable {
         listener.complete(failure == null && mark != null ? new Verdict.Marked(mark) : verdictOf(failure));
     }
 
-    /** The verdict: an interruption is an abort, any other exception a failed check. */
+    /** Maps an interruption to an abort, and any other exception to a failed check. */
     static Verdict verdictOf(Throwable thrown) {
         if (thrown == null) {
             return new Verdict.Passed();
@@ -214,7 +215,7 @@ final class StepBlock implements Serializable {
                 : new Verdict.Rejected(Causes.words(thrown));
     }
 
-    /** Called at the end of a run. */
+    /** Receives the start and end of a block execution. */
     static final class Ended extends BodyExecutionCallback {
         private static final long serialVersionUID = 1L;
 

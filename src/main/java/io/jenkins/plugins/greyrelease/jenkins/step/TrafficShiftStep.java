@@ -6,12 +6,11 @@ import org.kohsuke.stapler.DataBoundConstructor;
 import org.kohsuke.stapler.DataBoundSetter;
 
 /**
- * {@code trafficShift}: another share of requests during a check; what each argument means says
- * {@link TrafficShiftArgs#SPEC}.
+ * The {@code trafficShift} step, which changes the traffic weight during a check. {@link TrafficShiftArgs#SPEC}
+ * documents its parameters.
  */
 public final class TrafficShiftStep extends GreyStep {
 
-    /** @param weight see {@link TrafficShiftArgs#SPEC} */
     @DataBoundConstructor
     public TrafficShiftStep(Object weight) {
         set("weight", weight);
@@ -30,7 +29,7 @@ public final class TrafficShiftStep extends GreyStep {
         set("allowDecrease", allowDecrease);
     }
 
-    /** Form and names. */
+    /** Registers the step. */
     @Extension
     public static final class DescriptorImpl extends GreyStepDescriptor {}
 }

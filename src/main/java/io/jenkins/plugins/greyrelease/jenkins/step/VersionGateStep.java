@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import org.kohsuke.stapler.DataBoundSetter;
 
-/** Base class of the steps that compare two versions: the arguments that they share. */
+/** Base class of the steps that compare two versions. It declares their shared arguments. */
 public abstract class VersionGateStep extends GreyStep {
 
     public Object getMeasure() {

@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.kohsuke.stapler.Stapler;
 
-/** What a vote's form has between the question and the buttons: the briefing, and a field for a comment. */
+/**
+ * The part of the voting form between the question and the buttons: the briefing (a summary for voters) and a comment
+ * field.
+ */
 public final class VoteField extends TextParameterDefinition {
     private static final long serialVersionUID = 1L;
 
@@ -25,12 +28,12 @@ public final class VoteField extends TextParameterDefinition {
     private final ArrayList<String> briefing;
     private final Comment comment;
     private final String approval;
-    /** The question and the briefing with their codes; null: stored by an earlier version. */
+    /** The question and the briefing with their message codes. Null if stored by an earlier version. */
     private final String questionMessage;
 
     private final String briefingMessages;
 
-    /** @param approval its id */
+    /** @param approval the approval's ID */
     VoteField(VoteRequest asked, String approval) {
         super(RoundContext.COMMENT, "", "");
         this.question = asked.question().text();
@@ -49,12 +52,15 @@ public final class VoteField extends TextParameterDefinition {
         return comment;
     }
 
-    /** Whether to ask for a comment. */
+    /** Whether the form has a comment field. */
     public boolean isCommented() {
         return comment != Comment.NONE;
     }
 
-    /** The question, where a dialog shows the fields: in its title, Jenkins drops capital letters and digits. */
+    /**
+     * Returns the question if the fields are shown in a dialog, because Jenkins drops capital letters and digits from a
+     * dialog's title.
+     */
     public String getQuestion() {
         return Stapler.getCurrentRequest2().getRequestURI().endsWith("/dialog")
                 ? Language.current().of(question())
@@ -72,12 +78,12 @@ public final class VoteField extends TextParameterDefinition {
         return approval;
     }
 
-    /** Where votes are sent to, below Jenkins' own URL. */
+    /** Returns the URL to which votes are posted, relative to the Jenkins root. */
     public String getVotes() {
         return StepTasks.path(Stapler.getCurrentRequest2().findAncestorObject(Run.class)) + "grey-approvals/vote";
     }
 
-    /** The label of the field. Blue Ocean sends no fields with a no. */
+    /** Returns the field's label. Blue Ocean submits no fields with a rejection, so its users get a hint. */
     @Override
     public String getDescription() {
         Language language = Language.current();
@@ -92,16 +98,16 @@ public final class VoteField extends TextParameterDefinition {
                 : label;
     }
 
-    /** The type by which Blue Ocean knows how to show the field. */
+    /** Returns a type that Blue Ocean can render. */
     @Override
     public String getType() {
         return TextParameterDefinition.class.getSimpleName();
     }
 
     /**
-     * The comment in a form: Jenkins drops the fields of an input that is rejected.
+     * Extracts the comment from a submitted form, because Jenkins drops the fields of a rejected input.
      *
-     * @param form what Jenkins' forms send as {@code json}; null: there is none
+     * @param form the {@code json} request parameter, or null if there is none
      */
     static String sent(String form) {
         if (form == null) {
@@ -117,7 +123,7 @@ public final class VoteField extends TextParameterDefinition {
             }
             return "";
         } catch (JsonProcessingException e) {
-            // an answer that no form of Jenkins has sent
+            // the request did not come from a Jenkins form
             return "";
         }
     }

@@ -15,9 +15,9 @@ import org.kohsuke.stapler.Stapler;
 import org.kohsuke.stapler.StaplerRequest2;
 
 /**
- * The input for one vote. It answers by who asks, because places show an input differently: the run's log has room for
- * the whole question, the page <i>Paused for Input</i> and the dialog of Pipeline Graph View show fields below one
- * line, and all others have one line only.
+ * The input for one vote. Its texts depend on the caller, because each UI displays an input differently. The run's log
+ * has room for the whole question. The <i>Paused for Input</i> page and the Pipeline Graph View dialog show one line
+ * with fields below it. All others show only one line.
  */
 final class VoteInput extends InputStep {
     private static final long serialVersionUID = 1L;
@@ -25,13 +25,13 @@ final class VoteInput extends InputStep {
     private final String message;
     private final String question;
     private final String subject;
-    /** The question and the subject with their codes; null: stored by an earlier version. */
+    /** The question and the subject with their message codes. Null if stored by an earlier version. */
     private final String messages;
 
     private final VoteField field;
     private volatile boolean logged;
 
-    /** @param approval its id */
+    /** @param approval the approval's ID */
     VoteInput(VoteRequest asked, String approval) {
         super(asked.message());
         message = asked.message();
@@ -41,14 +41,14 @@ final class VoteInput extends InputStep {
         field = new VoteField(asked, approval);
     }
 
-    /** Who asks for the input. */
+    /** Where the input is being displayed. */
     private enum Place {
         LOG,
         FORM,
         LINE
     }
 
-    /** Called when the log has the question. */
+    /** Called once the question has been written to the log. */
     void logged() {
         logged = true;
     }
@@ -60,7 +60,7 @@ final class VoteInput extends InputStep {
                 : request.getRequestURI().contains("/input/") ? Place.FORM : Place.LINE;
     }
 
-    /** Pipeline Graph View keeps what it got, and shows it to others, so it gets no reader's language. */
+    /** Pipeline Graph View caches the texts and shows them to other users, so it always gets English. */
     private static Language language() {
         StaplerRequest2 request = Stapler.getCurrentRequest2();
         String address = request == null ? "" : request.getRequestURI();
@@ -97,7 +97,7 @@ final class VoteInput extends InputStep {
         return words(Message.of("page.reject", "Reject"));
     }
 
-    /** The fields to show; whoever sends an answer may still send the vote as a field. */
+    /** Returns the fields to display. A POST may also submit the vote as a field, although it is never displayed. */
     @Override
     public List<ParameterDefinition> getParameters() {
         List<ParameterDefinition> fields = new ArrayList<>();
@@ -111,7 +111,7 @@ final class VoteInput extends InputStep {
         return fields;
     }
 
-    /** Jenkins would look for a descriptor of this very class. */
+    /** By default, Jenkins would look for a descriptor of this subclass. */
     @Override
     public DescriptorImpl getDescriptor() {
         return Jenkins.get().getDescriptorByType(DescriptorImpl.class);

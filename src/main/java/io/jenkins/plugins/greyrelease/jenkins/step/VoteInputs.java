@@ -20,12 +20,12 @@ import org.jenkinsci.plugins.workflow.support.steps.input.InputAction;
 import org.jenkinsci.plugins.workflow.support.steps.input.InputStepExecution;
 
 /**
- * Asks for votes with the inputs of Jenkins' own {@code input} step, one after the other, so that people can answer on
- * every page and through the REST API. An input takes one answer, but all have the same name: so a page that was open
- * before somebody else has voted still works. After a restart Jenkins restores only inputs of {@code input} itself, so
- * this class creates the open one again.
+ * Collects votes through a sequence of standard Jenkins {@code input}s, so that users can vote on any page and through
+ * the REST API. Each input accepts one answer. All have the same ID, so a page that was opened before another user
+ * voted still works. After a restart Jenkins restores only the inputs of the {@code input} step itself, so this class
+ * recreates the pending one.
  *
- * <p>Thread-safe. May wait for the pipeline to be loaded, so never call it on the pipeline's own thread.
+ * <p>Thread-safe. May wait for the pipeline to load, so never call it on the pipeline's CPS thread.
  */
 final class VoteInputs {
     private static final String BY = "by";
@@ -33,25 +33,24 @@ final class VoteInputs {
     private final StepContext context;
     private final Run<?, ?> run;
     private final String id;
-    /** The input that people see; for a moment also the one that it takes the place of. */
+    /** The visible input and, briefly, the input that it replaces. */
     private final List<InputStepExecution> open = new ArrayList<>();
 
     private int shown;
 
-    /** @param id begins with a capital letter; letters and digits */
+    /** @param id alphanumeric, starting with a capital letter */
     VoteInputs(StepContext context, Run<?, ?> run, String id) {
         this.context = context;
         this.run = run;
         this.id = id;
     }
 
-    /** An answer. */
     record Answer(String person, boolean yes, String comment) {}
 
     /**
-     * Shows a question until {@link #show} has the whole of it. Open pages of Blue Ocean and Pipeline Graph View look
-     * for an input when a step begins, and not again until something else happens in the run. The log gets only the
-     * whole question.
+     * Shows a preliminary question until {@link #show} provides the complete one. Open Blue Ocean and Pipeline Graph
+     * View pages check for an input when a step starts, and not again until something else happens in the run. Only the
+     * complete question is logged.
      */
     synchronized void showSoon(VoteRequest question, Consumer<Answer> answers)
             throws IOException, InterruptedException, TimeoutException {
@@ -60,12 +59,12 @@ final class VoteInputs {
         }
     }
 
-    /** Shows a question in place of the open one; ignores one that is older than that. */
+    /** Replaces the pending question, unless the given one is older. */
     synchronized void show(VoteRequest question, Consumer<Answer> answers)
             throws IOException, InterruptedException, TimeoutException {
         if (question.number() > shown) {
             replace(question, answers, false);
-            // not before: after a failure the same question is shown again
+            // update this last, so that a retry after a failure shows the same question again
             shown = question.number();
         }
     }
@@ -80,12 +79,12 @@ final class VoteInputs {
         open.add(next);
         start(next);
         ((VoteInput) next.getInput()).logged();
-        // not before: a page that looks in between would show no buttons
+        // remove the old inputs last; otherwise a page that polls in between would show no buttons
         takeBack(before);
         keepOnePause();
     }
 
-    /** Removes the name of the question from before a restart. Earlier versions gave each vote its own name. */
+    /** Removes the input ID that was stored before a restart. Earlier versions used a separate ID for each vote. */
     private void forgetStored(InputStepExecution next, int number)
             throws IOException, InterruptedException, TimeoutException {
         for (String name : List.of(id + "-" + number, id)) {
@@ -102,8 +101,8 @@ final class VoteInputs {
     }
 
     /**
-     * Keeps a single pause on the step from the first question to the last: Jenkins' pages look only at a step's first
-     * pause, and show no buttons once it has ended.
+     * Keeps a single PauseAction on the step from the first question to the last. Jenkins pages read only a step's
+     * first pause, and show no buttons once it has ended.
      */
     private void keepOnePause() throws IOException, InterruptedException {
         FlowNode node = context.get(FlowNode.class);
@@ -115,17 +114,17 @@ final class VoteInputs {
         }
     }
 
-    /** Removes the open question. */
+    /** Removes the pending question. */
     synchronized void hide() throws IOException, InterruptedException, TimeoutException {
         shown = Integer.MAX_VALUE;
         takeBack(List.copyOf(open));
-        // the pause belongs to the step, so this also ends one from before a restart
+        // the pause belongs to the step, so this also ends a pause from before a restart
         PauseAction.endCurrentPause(context.get(FlowNode.class));
     }
 
     private void takeBack(List<InputStepExecution> inputs) throws IOException, InterruptedException, TimeoutException {
         for (InputStepExecution input : inputs) {
-            // one with an answer has removed itself, and the name is that of the next one by now
+            // an answered input has already removed itself, and its ID now belongs to the next input
             if (!input.isSettled()) {
                 remove(input);
             }

@@ -1,4 +1,5 @@
 /**
- * The steps for Jenkins' Pipeline: arguments, forms and executions. Decisions are in {@code step} and {@code release}.
+ * The Jenkins Pipeline steps: arguments, forms and executions. The decision logic is in {@code step} and
+ * {@code release}.
  */
 package io.jenkins.plugins.greyrelease.jenkins.step;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.jvnet.hudson.test.JenkinsRule;
 import org.jvnet.hudson.test.junit.jupiter.WithJenkins;
 
-/** Forms that are saved as they were opened change nothing. */
+/** Tests that saving a form unchanged preserves the configuration. */
 @WithJenkins
 class ConfigFormsTest {
 

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.jvnet.hudson.test.JenkinsRule;
 import org.jvnet.hudson.test.junit.jupiter.WithJenkins;
 
-/** The block of {@code docs/jenkins.md}, and blocks that are wrong, in the real plugin. */
+/**
+ * Tests the example in {@code docs/jenkins.md}, and invalid configurations, with the real Configuration as Code plugin.
+ */
 @WithJenkins
 class ConfigurationAsCodeTest {
     @TempDir
@@ -88,7 +90,7 @@ class ConfigurationAsCodeTest {
         ConfigurationAsCode.get().configureWith(YamlSource.of(file));
     }
 
-    /** Our own part of everything that is exported. */
+    /** Returns this plugin's section of the export. */
     private static String exported() throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ConfigurationAsCode.get().export(out);

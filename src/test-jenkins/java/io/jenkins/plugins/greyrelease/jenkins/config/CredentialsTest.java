@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.jvnet.hudson.test.JenkinsRule;
 import org.jvnet.hudson.test.junit.jupiter.WithJenkins;
 
-/** What is kept in Jenkins is asked for each time. */
+/** Tests that Jenkins credentials are looked up on every use. */
 @WithJenkins
 class CredentialsTest {
 

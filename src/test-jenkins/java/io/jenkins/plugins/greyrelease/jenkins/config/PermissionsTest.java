@@ -28,7 +28,7 @@ import org.jvnet.hudson.test.JenkinsRule;
 import org.jvnet.hudson.test.MockAuthorizationStrategy;
 import org.jvnet.hudson.test.junit.jupiter.WithJenkins;
 
-/** Who may do what, and where jobs may release to. */
+/** Tests the plugin's permissions and folder restrictions. */
 @WithJenkins
 class PermissionsTest {
     private JenkinsRule jenkins;
@@ -122,7 +122,7 @@ class PermissionsTest {
         assertTrue(problems.get(0).startsWith("no folder above 'cart' says"), problems.get(0));
     }
 
-    /** As an administrator who saves the folder's page. */
+    /** Adds and approves a restriction, as if an administrator had saved the folder's page. */
     private static void restrict(Folder folder, ReleaseRestriction restriction) throws Exception {
         folder.addProperty(restriction);
         ApprovedRestrictions.get().approve(folder.getFullName(), Optional.of(restriction));
@@ -135,7 +135,7 @@ class PermissionsTest {
     private Page post(String user, String path, String type, String body) throws Exception {
         JenkinsRule.WebClient web = jenkins.createWebClient().withThrowExceptionOnFailingStatusCode(false);
         WebRequest request = new WebRequest(new URL(jenkins.getURL(), path), HttpMethod.POST);
-        // as a header: a request with a body has no parameters
+        // send the crumb as a header, because a request with a body has no form parameters
         CrumbIssuer crumbs = jenkins.jenkins.getCrumbIssuer();
         request.setAdditionalHeader(crumbs.getCrumbRequestField(), crumbs.getCrumb((ServletRequest) null));
         if (!body.isEmpty()) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.jvnet.hudson.test.JenkinsRule;
 import org.jvnet.hudson.test.junit.jupiter.WithJenkins;
 
-/** The build steps of freestyle jobs, as far as that goes without a cluster. */
+/** Tests the freestyle build steps as far as possible without a cluster. */
 @WithJenkins
 class BuildersTest {
 

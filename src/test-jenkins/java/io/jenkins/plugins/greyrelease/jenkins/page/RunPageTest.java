@@ -29,7 +29,8 @@ import org.jvnet.hudson.test.MockAuthorizationStrategy;
 import org.jvnet.hudson.test.junit.jupiter.WithJenkins;
 
 /**
- * The run's page in a real controller: who sees what, and what is answered. The release itself is refused: no cluster.
+ * Tests the permissions and responses of the run's page in a real controller. The release itself is rejected because no
+ * cluster is configured.
  */
 @WithJenkins
 class RunPageTest {

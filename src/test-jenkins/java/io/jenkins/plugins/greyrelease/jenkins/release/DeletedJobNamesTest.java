@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.jvnet.hudson.test.JenkinsRule;
 import org.jvnet.hudson.test.junit.jupiter.WithJenkins;
 
-/** What deleted jobs left under way stands under names that no job can have. */
+/** Tests that no job can have the name under which the releases of a deleted job are stored. */
 @WithJenkins
 class DeletedJobNamesTest {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.jvnet.hudson.test.JenkinsRule;
 import org.jvnet.hudson.test.junit.jupiter.JenkinsSessionExtension;
 
-/** An approval outlives the controller that asked for it. */
+/** Tests that a pending approval survives a controller restart. */
 class ApprovalRestartTest {
     private static final String SCRIPT = "def a = manualApproval 'Go on?'\necho \"${a.by} said ${a.approved}\"";
 
@@ -64,8 +64,8 @@ class ApprovalRestartTest {
     }
 
     /**
-     * The question comes back some time after Jenkins, and nothing else tells when. Pipeline Graph View and Blue Ocean
-     * have buttons only where the first pause of a step has not ended.
+     * Polls for the input, because it is restored some time after Jenkins starts and no event signals that. Pipeline
+     * Graph View and Blue Ocean show buttons only if the step's first pause has not ended.
      */
     private static InputStepExecution waiting(WorkflowRun run) throws Exception {
         while (!isAsked(run.getAction(InputAction.class))) {

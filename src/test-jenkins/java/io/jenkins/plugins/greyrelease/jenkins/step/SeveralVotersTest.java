@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.jvnet.hudson.test.JenkinsRule;
 import org.jvnet.hudson.test.junit.jupiter.WithJenkins;
 
-/** Several people answer one approval on Jenkins' own pages. */
+/** Tests several users voting on one approval through the standard Jenkins pages. */
 @WithJenkins
 class SeveralVotersTest {
 
-    /** All pages send the name of the input that they have shown. */
+    /** Every page submits the ID of the input that it displayed. */
     @Test
     void aPageThatIsOpenWhileSomebodyElseVotesStillWorks(JenkinsRule jenkins) throws Exception {
         jenkins.jenkins.setSecurityRealm(jenkins.createDummySecurityRealm());

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.jvnet.hudson.test.JenkinsRule;
 import org.jvnet.hudson.test.junit.jupiter.WithJenkins;
 
-/** The steps in a real controller, as far as that goes without a cluster. */
+/** Tests the steps in a real controller, as far as possible without a cluster. */
 @WithJenkins
 class StepsTest {
 
@@ -58,7 +58,7 @@ class StepsTest {
         jenkins.assertLogContains("quorum: 2: must be 1", run);
     }
 
-    /** Jenkins itself refuses a step that takes a block and has none, before the step reads its arguments. */
+    /** By default, Jenkins rejects a call that omits a step's block before the step reads its arguments. */
     @Test
     void aBlockThatMayBeLeftOutMayBeLeftOut(JenkinsRule jenkins) throws Exception {
         for (String step : List.of("clusterFailover", "capacityAdvice", "rackSpread")) {

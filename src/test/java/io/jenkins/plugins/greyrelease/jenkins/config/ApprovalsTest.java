@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Which restrictions count, whoever writes, moves and deletes folders. */
+/** Tests which restrictions stay approved when folders are edited, moved and deleted. */
 class ApprovalsTest {
     private static final Restricted NARROW = says("shop");
     private static final Restricted WIDE = says();
@@ -52,7 +52,7 @@ class ApprovalsTest {
                 .doesNotHaveDuplicates();
     }
 
-    /** It stands in the configuration of every Jenkins: another one would take all approvals away. */
+    /** The hash is stored in every Jenkins configuration, so changing it would invalidate all approvals. */
     @Test
     void theHashOfARestrictionStaysWhatItIs() {
         assertThat(NARROW.hash()).isEqualTo("6affd05af72471fb6c37cfb2043acd9b0d88f7d22b2c0526dc8a7f5866440188");

@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.jenkinsci.plugins.plaincredentials.FileCredentials;
 import org.junit.jupiter.api.Test;
 
-/** Tokens and client certificates need Jenkins' own secrets: the tests with Jenkins look at those. */
+/** Tokens and client certificates require Jenkins' secret storage, so the tests that start Jenkins cover them. */
 class ClusterLoginsTest {
     private final Map<String, StandardCredentials> kept = new HashMap<>();
     private final ClusterLogins logins = new ClusterLogins(id -> Optional.ofNullable(kept.get(id)));
@@ -68,7 +68,7 @@ class ClusterLoginsTest {
         assertThatThrownBy(() -> logins.of(cluster("inCluster: true"))).hasMessageContaining("does not run in a pod");
     }
 
-    /** @param content null: it cannot be read */
+    /** @param content null to simulate an unreadable file */
     record KeptFile(String id, String content) implements FileCredentials {
         private static final long serialVersionUID = 1L;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Against a simulated cluster behind HTTP. */
+/** Runs against a simulated cluster served over HTTP. */
 class ConnectionCheckTest {
     private static final String TOKEN = "open-sesame";
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a job may do under folders of all kinds. */
+/** Tests what a job may do under different combinations of folder restrictions. */
 class FolderRulesTest {
     private static final Policy OPEN = new Policy(false, false);
     private static final Policy BOUND = new Policy(false, true);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class FormFieldTest {
     private static final Pattern QUOTED = Pattern.compile("'(\\w+)'");
 
-    /** Forms show labels: nobody finds a field called 'into' there. */
+    /** Forms show labels, so a user would not find a field by a parameter name such as 'into'. */
     @Test
     void aFormNamesFieldsByTheirLabels() {
         assertThat(FormField.of(StepCatalog.BUILD_IMAGE, "configInto").placeholder(Language.ENGLISH))

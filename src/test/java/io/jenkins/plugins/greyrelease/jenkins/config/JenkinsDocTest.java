@@ -25,9 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.kohsuke.stapler.DataBoundConstructor;
 
 /**
- * Loads the Configuration as Code block of {@code docs/jenkins.md} into the entries of the system page the way that
- * plugin does it: constructor parameters and setters by name, nothing unknown. Does not check that Jenkins itself
- * agrees.
+ * Binds the Configuration as Code example in {@code docs/jenkins.md} to the configuration entries as that plugin would:
+ * constructor parameters and setters by name, with no unknown keys. It does not start Jenkins.
  */
 class JenkinsDocTest {
     private static final Path DOC = Path.of("docs/jenkins.md");
@@ -62,7 +61,7 @@ class JenkinsDocTest {
         assertThat(shown).isEqualTo(settable(FleetEntries.class)).isEqualTo(settable(GreyReleaseConfiguration.class));
     }
 
-    /** Names with a setter and a getter, as Configuration as Code finds them. */
+    /** Returns the properties that have a setter and a getter, as Configuration as Code discovers them. */
     private static Set<String> settable(Class<?> type) {
         Set<String> getters =
                 Arrays.stream(type.getDeclaredMethods()).map(Method::getName).collect(Collectors.toSet());

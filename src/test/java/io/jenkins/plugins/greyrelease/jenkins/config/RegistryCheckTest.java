@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** <i>Test connection</i> of a registry, against a stand-in behind HTTP. */
+/** Tests a registry's <i>Test connection</i> button against a fake registry served over HTTP. */
 class RegistryCheckTest {
     private static final String SECRET = "s3cret-of-the-robot";
 

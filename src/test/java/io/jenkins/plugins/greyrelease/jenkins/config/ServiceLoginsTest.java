@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What fits needs Jenkins' own secrets: the tests with Jenkins look at that. */
+/** Valid credentials require Jenkins' secret storage, so the tests that start Jenkins cover them. */
 class ServiceLoginsTest {
 
     @Test

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Whoever needs an entry that is wrong hears what to mend, and nothing is sent anywhere. */
+/** Tests that using an invalid entry fails with instructions to fix it, and sends no request. */
 class WrongEntriesTest {
     private static final String MEND =
             "; mend it under Manage Jenkins, System, Grey Release, or where Configuration as" + " Code has it";

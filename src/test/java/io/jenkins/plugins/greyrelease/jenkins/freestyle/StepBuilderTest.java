@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StepBuilderTest {
-    /** On a phone a longer title would lie under the button that removes the build step. */
+    /** On a phone, the button that removes the build step would cover a longer title. */
     @Test
     void titlesAreShortEnoughForAPhone() {
         List<StepSpec> buildSteps = StepCatalog.all().stream()

@@ -8,7 +8,7 @@ import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What is answered, {@code sonar.DeliveriesTest} shows. */
+/** Tests only the CSRF exclusion. {@code sonar.DeliveriesTest} covers the responses. */
 class SonarWebhookTest {
     private final AtomicInteger passed = new AtomicInteger();
 

@@ -20,12 +20,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What releases say of themselves has a Chinese translation: the events come from releases that really run. */
+/** Tests that release events have a Chinese translation. The events come from rehearsed releases. */
 class EventTextsTest {
     private static final String RELEASE = "canaryBatch(app: 'cart', image: 'r/cart:2', clusters: ['a', 'b'],"
             + " batches: [1, 2, 'rest'], soak: '30s', onFailure: 'pause') { sleep 60 }\n";
 
-    /** Only rehearsals have these events; no page of Jenkins shows them. */
+    /** Only rehearsals produce these events, so no Jenkins page shows them. */
     private static final Set<Mark.Kind> KINDS_OF_REHEARSALS = Set.of(Mark.Kind.FAULT, Mark.Kind.APPROVAL);
 
     private static final Pattern NOTES_OF_REHEARSALS =

@@ -38,7 +38,7 @@ import org.xml.sax.InputSource;
 class PageBodyTest {
 
     private static List<Element> all(String html, String name) throws Exception {
-        // the only elements without an end that the page has
+        // close the page's only void elements, so that it parses as XML
         String xml = html.replaceAll("(<input[^>]*[^/])>", "$1/>").replaceAll(" (open|hidden)=?(?=[ >])", " $1=\"\"");
         NodeList nodes = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()

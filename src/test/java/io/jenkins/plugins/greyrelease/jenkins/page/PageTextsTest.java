@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** All texts of pages have a Chinese translation. */
+/** Tests that all page texts have a Chinese translation. */
 class PageTextsTest {
     private final Set<String> missing = new TreeSet<>();
     private final Viewer operator =

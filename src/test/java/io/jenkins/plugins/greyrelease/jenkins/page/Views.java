@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Releases made by hand, for tests of pages. */
+/** Hand-built release views for page tests. */
 final class Views {
     static final Instant START = Instant.parse("2026-01-05T08:00:00Z");
     static final PageReader ENGLISH = new PageReader(Language.ENGLISH, ZoneOffset.UTC);
@@ -66,7 +66,7 @@ final class Views {
                 "x7f2a", "cart", "shop", "harbor.test.example/shop/cart:2.0", course, state, List.of(clusters), null);
     }
 
-    /** The first of three clusters is done, the second one in its second batch. */
+    /** The first of three clusters is done, and the second is in its second batch. */
     static ReleaseStatus inTheMiddle(Course course, String state, boolean paused) {
         return picture(
                 course,
@@ -76,7 +76,7 @@ final class Views {
                 cluster("nh-a", 0, 0, Part.NOT_BEGUN, false));
     }
 
-    /** What led there. */
+    /** Builds a timeline that leads to the given status. */
     static ReleaseTimeline recording(ReleaseStatus picture) {
         Map<String, List<PodSample>> samples = new LinkedHashMap<>();
         List<Mark> marks = new ArrayList<>();

@@ -4,16 +4,16 @@ import java.time.ZoneId;
 import java.util.Collection;
 import java.util.Map;
 
-/** A reader in Shanghai, for tests of pages. */
+/** Creates page readers with the Chinese language and the Shanghai time zone, for page tests. */
 public final class ChineseReader {
     private ChineseReader() {}
 
-    /** @param missing gets the texts that have no translation */
+    /** @param missing collects the texts that have no translation */
     public static PageReader collecting(Collection<String> missing) {
         return reader(Language.catalog("sentences"), missing);
     }
 
-    /** The same reader without the table of stored sentences. */
+    /** Creates a reader that translates only by message code, without the table of stored sentences. */
     public static PageReader byCodeOnly(Collection<String> missing) {
         return reader(Map.of(), missing);
     }
@@ -24,7 +24,7 @@ public final class ChineseReader {
                 new Language(
                         catalog,
                         sentences,
-                        text -> { // the second pass over a page also meets what was translated by code
+                        text -> { // the second pass over a page also sees text that was already translated by its code
                             if (!catalog.containsValue(text)
                                     && text.codePoints().noneMatch(Character::isIdeographic)) {
                                 missing.add(text);

@@ -46,14 +46,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What people read in Jenkins has a translation. {@code PageTextsTest} looks at whole pages. */
+/** Tests that the texts shown in Jenkins have a Chinese translation. {@code PageTextsTest} covers whole pages. */
 class ChineseTest {
     private static final Path RESOURCES = Path.of("src/main/resources/io/jenkins/plugins/greyrelease/jenkins");
     private static final Pattern KEY = Pattern.compile("\\$\\{%([^}]*)}");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d}");
 
-    /** A call with a code and a text, which may be a concatenation of literals. */
+    /** Matches a call with a message code and a text, which may be a concatenation of literals. */
     private static final Pattern MESSAGE = Pattern.compile(
             "\\b(?:Message\\.of|say)\\(\\s*\"([\\w.-]+)\",\\s*\"((?:[^\"\\\\]++|\\\\.|\"\\s*\\+\\s*\")*+)\"");
 
@@ -129,7 +129,7 @@ class ChineseTest {
         PageReader byCode = ChineseReader.byCodeOnly(missing);
         PageReader withTable = ChineseReader.collecting(new ArrayList<>());
         for (ReleaseStatus status : seen.keySet()) {
-            // as a run stores them
+            // round-trip through JSON, as when a run stores the timeline
             ReleaseTimeline timeline = ManifestJson.MAPPER.readValue(
                     ManifestJson.MAPPER.writeValueAsString(new ReleaseTimeline(Instant.EPOCH, Map.of(), marks, status)),
                     ReleaseTimeline.class);
@@ -167,7 +167,7 @@ class ChineseTest {
         return found;
     }
 
-    /** The English texts of each code of a step. Defaults of one word, such as {@code 10m}, need no translation. */
+    /** The English texts of each step message code. One-word defaults such as {@code 10m} need no translation. */
     private Map<String, Set<String>> stepTexts() {
         Map<String, Set<String>> found = new TreeMap<>();
         for (StepSpec spec : StepCatalog.all()) {

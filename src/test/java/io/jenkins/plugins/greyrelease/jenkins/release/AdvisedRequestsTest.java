@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** {@code capacityAdvice(apply: …)} on a controller that restarts. */
+/** Tests {@code capacityAdvice(apply: …)} across a controller restart. */
 class AdvisedRequestsTest {
     private static final String RUN = "shop/capacity#7";
     private static final String URL = "https://prometheus.example";

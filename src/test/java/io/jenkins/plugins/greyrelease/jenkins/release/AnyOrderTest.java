@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * After a restart of the controller runs, releases, pages and the ends of runs come in any order. Each step finds what
- * it had, and nothing begins twice.
+ * After a controller restart, resumed steps, resumed releases, page requests and run completions can occur in any
+ * order. Tests that each step finds its release and that no release starts twice.
  */
 class AnyOrderTest {
     private static final String CART = "shop/cart#7";
@@ -66,7 +66,7 @@ class AnyOrderTest {
         return controller.attend(id, run, StepCatalog.CANARY_BATCH, arguments(app, cluster), callbacks);
     }
 
-    /** Two releases of one app in one run, and one in another run; all wait in their first batch. */
+    /** Starts two releases of one app in one run, and one release in another run. All wait in their first batch. */
     private void threeReleasesWait() {
         begin(CART, "cart", "gd9-a").known();
         begin(CART, "cart", "gd9-b");
@@ -83,12 +83,12 @@ class AnyOrderTest {
         return managed;
     }
 
-    /** Who comes after a restart. */
+    /** The events that follow a restart. */
     private List<Runnable> comers(List<Run> runs) {
         return List.of(
                 () -> controller.resume(run -> true),
                 () -> back("cart", "gd9-a", CART, true, runs),
-                // the controller died before the run had kept the id
+                // the controller crashed before the run had stored the ID
                 () -> back("cart", "gd9-b", CART, false, runs),
                 () -> back("search", "gd9-a", SEARCH, true, runs),
                 () -> assertThat(controller.all()).hasSize(3),

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Jenkins stops after a release has written its ConfigMap and before there is a Deployment that names it. */
+/** Tests a restart after a release has written its ConfigMap but before any Deployment references it. */
 class ConfigRestartTest {
     private static final String RUN = "shop/cart#7";
     private static final ConfigFiles FILES = ConfigFiles.of("conf/", Map.of("cart.yaml", new byte[] {'1'}));
@@ -35,7 +35,7 @@ class ConfigRestartTest {
     private final MemoryStore disk = new MemoryStore();
     private final Ops ops = new Ops(rig.time);
 
-    /** A run with this folder in its workspace. */
+    /** A run with this directory in its workspace. */
     private record Waiting(Run run, CompletableFuture<ConfigFiles> folder) implements RunCallbacks {
         @Override
         public void log(String line) {

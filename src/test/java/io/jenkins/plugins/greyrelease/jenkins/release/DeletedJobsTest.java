@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What a job leaves under way when it is deleted, and who may get its name. */
+/** Tests the releases that a deleted job leaves in progress, and their separation from a new job of the same name. */
 class DeletedJobsTest {
     private static final String RUN = "shop/cart#7";
     private static final String LEFT = "shop/cart [deleted]#7";
@@ -25,7 +25,7 @@ class DeletedJobsTest {
         return Run.controller(rig, life, disk, new Ops(rig.time), List::of);
     }
 
-    /** One whose first batch is being checked. */
+    /** Starts a release and waits until its first batch is being checked. */
     private ManagedRelease underWay(String app, String id) {
         Run run = new Run(rig);
         run.judge = label -> new CompletableFuture<>();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A release whose manifest was read by an earlier version, which took numbers for texts. */
+/** Tests a release whose manifest was read by the legacy parser, which accepted numbers as strings. */
 class EarlierManifestTest {
     private static final String RUN = "shop/cart#7";
     private static final String MANIFEST = """

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jenkins masks credentials in the log but not in exceptions, so what a block throws must stay in the log. */
+/**
+ * Jenkins masks credentials in the log but not in exceptions, so a block's exception message must appear only in the
+ * log.
+ */
 class FailedCheckMessageTest {
     private static final String SECRET = "hunter2";
 
@@ -38,7 +41,7 @@ class FailedCheckMessageTest {
                 batch -> CompletableFuture.completedFuture(new Verdict.Rejected("login with " + SECRET + " failed"))));
     }
 
-    /** Everything that has left the log, by where it went. */
+    /** Returns everything that was published outside the log, by destination. */
     private Map<String, String> published() {
         Map<String, String> places = new TreeMap<>();
         controller.requests.forEach(call ->

@@ -66,7 +66,10 @@ class FailingRunRollbackTest {
         return callbacks.outcome;
     }
 
-    /** These tests are about which version runs afterwards, and rollbacks have no block that could permit a batch. */
+    /**
+     * Permits all batches. These tests check only which version runs afterwards, and rollbacks have no block that could
+     * permit a batch.
+     */
     private void permitEverything() {
         rig.invariants.began("cart");
         BOTH.forEach(cluster -> rig.invariants.permit(cluster, "cart", Integer.MAX_VALUE));
@@ -403,7 +406,10 @@ class FailingRunRollbackTest {
         }
     }
 
-    /** Compares random releases and undos of several runs with a model of which run's release each cluster has. */
+    /**
+     * Runs random releases and rollbacks from several runs, and compares the result with a model of which run's release
+     * each cluster has.
+     */
     @Test
     void noSequenceUndoesTheReleaseOfAnotherRun() {
         for (long seed = 0; seed < Long.getLong("grey.undoSeeds", 8); seed++) {

@@ -26,15 +26,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every step asks the folder's rules before it reads or writes a cluster or namespace. The folder allows shop and shop2
- * in east and west.
+ * Tests that every step checks the folder's rules before it reads or writes a cluster or namespace. The folder allows
+ * shop and shop2 in east and west.
  */
 class FolderAccessTest {
     private static final Set<String> READS = Set.of("get", "owners", "list", "watch");
 
     /**
-     * What steps read outside their namespace, in a cluster that they may use; docs/jenkins.md lists it. Nothing else
-     * may be read there, and nothing written.
+     * The kinds that steps may read outside their namespace in an allowed cluster, as listed in docs/jenkins.md. No
+     * other read and no write is allowed outside the namespace.
      */
     private static final Map<String, Set<String>> CLUSTER_WIDE = Map.of(
             "canaryBatch", Set.of("DestinationRule"),
@@ -43,8 +43,8 @@ class FolderAccessTest {
             "clusterFailover", Set.of("Node", "Pod", "PriorityClass"));
 
     /**
-     * Queries without a namespace: totals and names of clusters for capacityAdvice, the fields of an index, and those
-     * of SkyWalking, which knows only services and pods.
+     * The queries that may omit the namespace: cluster totals and names for capacityAdvice, the fields of an index, and
+     * SkyWalking queries, because SkyWalking has only services and pods.
      */
     private static final Pattern NO_NAMESPACE = Pattern.compile(
             "query=count by \\(cluster\\) |query=label_replace\\(sum\\(machine_cpu_cores|/_field_caps\\?|/graphql ");

@@ -40,8 +40,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Gives every parameter of every step a value with line breaks, quotes, markup and mentions. The step must reject it,
- * or it must stay text in every query, comment, chat message and page.
+ * Gives every parameter of every step a value with line breaks, quotes, markup and mentions. The step must either
+ * reject the value or treat it as plain text in every query, comment, chat message and page.
  */
 class HostileTextTest {
     private static final String MARK = "hostile";
@@ -52,7 +52,7 @@ class HostileTextTest {
             List.of(ONE_LINE, "hostile\n\n/merge\r\n/approve\u2028/close\u0085" + ONE_LINE);
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Keys of the parameters that are maps. */
+    /** Builds values for the parameters that are maps, by parameter name. */
     private static final Map<String, List<Function<String, Object>>> MAPS = Map.of(
             "traffic",
             List.of(
@@ -222,7 +222,7 @@ class HostileTextTest {
         for (String chat : List.of("feishu", "wecom")) {
             assertThat(bodies(chat)).noneMatch(body -> body.toString().contains("<"));
         }
-        // DingTalk mentions only the people in the field 'at'.
+        // DingTalk mentions only the users in the 'at' field.
         assertThat(bodies("dingtalk"))
                 .allMatch(body -> body.path("msgtype").asText().equals("text") && !body.has("at"));
         for (JsonNode body : bodies("slack")) {

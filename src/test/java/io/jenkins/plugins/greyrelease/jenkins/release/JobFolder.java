@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Jobs of a folder on disk, and a repository of the app {@code cart}, which they release to {@code gd9-a}. */
+/**
+ * A fixture of jobs in a folder on disk, with a Git repository for the app {@code cart}, which the jobs release to
+ * {@code gd9-a}.
+ */
 public final class JobFolder {
     public static final Scope CART = new Scope("cart", Set.of("shop"), Set.of("gd9-a"));
 
@@ -30,17 +33,21 @@ public final class JobFolder {
         Git.run(repository(), "remote", "add", "origin", "https://git.example/cart.git");
     }
 
-    /** Where {@code git} can be called. */
+    /** The repository's working directory. */
     public Path repository() {
         return folder.resolve("cart");
     }
 
-    /** A commit that this person wrote and committed. @return its id */
+    /**
+     * Creates a commit with the same author and committer.
+     *
+     * @return the commit ID
+     */
     public String commit(String author) throws Exception {
         return commit(author, "committer.name=" + author, "committer.email=" + mail(author), "a change");
     }
 
-    /** A commit that somebody else made of a person's work. */
+    /** Creates a commit whose committer may differ from its author. */
     public String commit(String author, String name, String email, String message) throws Exception {
         Git.run(
                 repository(),
@@ -62,7 +69,7 @@ public final class JobFolder {
         return person + "@corp.example";
     }
 
-    /** The next run of a job. */
+    /** Creates the next run of a job. */
     public RunDouble run(String job) throws IOException {
         RunDouble before = runs.get(job);
         JobDouble parent = before == null
@@ -75,19 +82,19 @@ public final class JobFolder {
         return run;
     }
 
-    /** The next run of a job, with the newest commit checked out. */
+    /** Creates the next run of a job, with the latest commit checked out. */
     public RunDouble checkout(String job) throws IOException {
         RunDouble run = run(job);
         RunCommits.add(run.getRootDir(), CommitHistory.in(repository()));
         return run;
     }
 
-    /** The run's release has come to its end in {@code gd9-a}. */
+    /** Records a successful release by the run in {@code gd9-a}. */
     public void released(RunDouble run) {
         ended(run, "canaryBatch", "new");
     }
 
-    /** Any other end of a step that releases. */
+    /** Records the given outcome of a release step. */
     public void ended(RunDouble run, String step, String how) {
         SavedUndertaking saved = new SavedUndertaking();
         saved.app = "cart";
@@ -105,7 +112,7 @@ public final class JobFolder {
         new JobLedger(id -> Optional.of(run.getParent().getRootDir()), id -> RunCommits.revisions(run)).note(saved);
     }
 
-    /** What ran before this one. */
+    /** Returns the versions that ran before this run. */
     public Production before(RunDouble run, Scope scope) {
         List<Place> beside = new ArrayList<>();
         runs.values().stream()

@@ -29,7 +29,7 @@ class JobLedgerTest {
                 run -> revisions.getOrDefault(run, List.of()));
     }
 
-    /** A release of this image by run {@code number}; clusters as {@code gd9-a=new}. */
+    /** Records a release of this image by run {@code number}. Clusters have the form {@code gd9-a=new}. */
     private void ends(int number, String image, String... clusters) {
         ends("cart#" + number, number, image, clusters);
     }

@@ -50,7 +50,7 @@ class ManagedReleasesTest {
         return controller.attend(null, RUN, StepCatalog.CANARY_BATCH, arguments(), run);
     }
 
-    /** What was notified of the release, in order and without what is not said again. */
+    /** Returns the release's notifications in order, without duplicates. */
     private List<String> notified() {
         rig.time.advance(java.time.Duration.ofMinutes(1));
         return ops.heard();

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A disk that survives the death of a process: what is handed in is copied, what comes out is a copy. */
+/** An in-memory store that survives a simulated process crash. It copies releases on both write and read. */
 final class MemoryStore implements ManagedReleaseStore {
     private final Map<String, SavedUndertaking> all = new LinkedHashMap<>();
 
-    /** Another disk with the same on it. */
+    /** Returns an independent copy of the store. */
     MemoryStore copy() {
         return copy(saved -> {});
     }
 
-    /** Another disk with the same on it, but for a change. */
+    /** Returns an independent copy of the store, with a change applied to each release. */
     MemoryStore copy(Consumer<SavedUndertaking> change) {
         MemoryStore copy = new MemoryStore();
         all.values().forEach(copy::save);
@@ -41,7 +41,7 @@ final class MemoryStore implements ManagedReleaseStore {
 
             @Override
             public void write(ReleaseTimeline recording) {
-                // no test here looks at drawings
+                // these tests do not use timelines
             }
         };
     }

@@ -139,8 +139,8 @@ final class ObservedController {
     /**
      * A call to a cluster.
      *
-     * @param namespace empty: all namespaces, or a kind without namespaces
-     * @param granted whether the rules had allowed this cluster and namespace to the step before the call
+     * @param namespace empty for all namespaces or a cluster-scoped kind
+     * @param granted whether the rules had allowed the step to use this cluster and namespace before the call
      */
     record Call(String cluster, String namespace, String verb, Kind<?> kind, boolean granted) {}
 
@@ -287,7 +287,7 @@ final class ObservedController {
                 .toList();
     }
 
-    /** Makes a ticket and a merge request follow the run. */
+    /** Links a ticket and a merge request to the run. */
     void followRun() {
         run("jiraChange: {issue: CHG-1}");
         run("gitlabReport: {project: shop/cart, commit: " + "a".repeat(40) + "}");
@@ -314,7 +314,7 @@ final class ObservedController {
     /**
      * Starts a release or a task.
      *
-     * @param batch in whose block the step runs
+     * @param batch the batch in whose block the step runs
      * @param block the step's own block
      */
     CompletableFuture<StepOutcome> start(

@@ -12,7 +12,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Set;
 
-/** Somebody who is notified of everything, by whatever process. */
+/** A fake notification receiver that gets all events and survives controller restarts. */
 final class Ops {
     private static final String SECRET = "s3cret";
 
@@ -22,7 +22,7 @@ final class Ops {
         receiver = new StandInReceiver(SECRET, time, line -> {});
     }
 
-    /** What a process sends with. */
+    /** Creates the sender for one controller process. */
     NotificationSender sender(Scheduler process) {
         RetryingClient client = new RetryingClient(
                 new FakeNetwork(process).with("https://ops.example", receiver::handle),
@@ -39,7 +39,7 @@ final class Ops {
         return new NotificationSender(() -> List.of(ops), process, line -> {});
     }
 
-    /** The events in order, each id once, without release and time. */
+    /** Returns the distinct event IDs in order, without the release ID and time. */
     List<String> heard() {
         return receiver.taken().stream()
                 .map(id -> id.replaceFirst("/ops [^/]+/cart/[^/]+/", "").replaceFirst("/2026.*", ""))

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A restart of the controller between the lock and the first new pod: nothing in the clusters has the patch yet. */
+/**
+ * Tests a controller restart after the lock is taken but before the first new pod exists, when no cluster has the patch
+ * yet.
+ */
 class PatchRestartTest {
     private static final String RUN = "shop/release#7";
     private static final Map<String, Object> ARGUMENTS =

@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** A run whose release of an app with a route is in its first check, on a controller that can be restarted. */
+/** A fixture with a restartable controller and a run that releases a routed app. The release is in its first check. */
 final class RestartedRun {
     private static final String ID = "shop/cart#7";
 
@@ -138,7 +138,7 @@ final class RestartedRun {
         return controller.all().get(0).release().orElseThrow();
     }
 
-    /** The share of requests that the route gives the new version. */
+    /** The share of requests that the route sends to the new version. */
     Double share() {
         return release().picture().clusters().get(0).routed();
     }

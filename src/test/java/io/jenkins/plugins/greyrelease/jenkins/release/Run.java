@@ -20,12 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A run that waits for a release: keeps what it was told, and answers its block. */
+/** A fake run that waits for a release. It records the callbacks and supplies the block's verdicts. */
 final class Run implements RunCallbacks {
     private final Rig rig;
     final List<String> log = new ArrayList<>();
     final List<String> blocks = new ArrayList<>();
-    /** Its workspace: path and content. */
+    /** The workspace content by path. */
     final Map<String, String> files = new TreeMap<>();
 
     StepOutcome outcome;
@@ -84,13 +84,13 @@ final class Run implements RunCallbacks {
         this.rig = rig;
     }
 
-    /** A controller that dies with this life and finds this disk again. */
+    /** Creates a controller that stops with the given process and persists to the given store. */
     static ManagedReleases controller(
             Rig rig, ControllerProcess life, MemoryStore disk, Ops ops, Supplier<List<String>> forbidden) {
         return controller(rig, life, disk, ops, forbidden, () -> ExternalServices.NONE);
     }
 
-    /** The same with other systems. */
+    /** Creates a controller with external services. */
     static ManagedReleases controller(
             Rig rig,
             ControllerProcess life,

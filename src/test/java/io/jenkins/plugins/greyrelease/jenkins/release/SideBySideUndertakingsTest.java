@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Two releases of one app in clusters that they do not share, as one controller owns them. */
+/** Tests two releases of one app to disjoint clusters on the same controller. */
 class SideBySideUndertakingsTest {
     private static final String RUN = "shop/cart#7";
 
@@ -41,7 +41,7 @@ class SideBySideUndertakingsTest {
                 List.of(cluster));
     }
 
-    /** Begins a release that waits in its first batch. */
+    /** Starts a release that waits in its first batch. */
     private ManagedRelease begin(String cluster, String image, Run run) {
         run.judge = label -> new CompletableFuture<>();
         ManagedRelease begun = controller.attend(null, RUN, StepCatalog.CANARY_BATCH, arguments(cluster, image), run);
@@ -77,7 +77,7 @@ class SideBySideUndertakingsTest {
         Run first = new Run(rig);
         Run second = new Run(rig);
 
-        // the steps come back in any order, and one of them lost the id of its release
+        // the steps resume in any order, and one of them has lost its release ID
         ManagedRelease found =
                 controller.attend(null, RUN, StepCatalog.CANARY_BATCH, arguments("gd9-b", "cart:v3"), second);
         assertThat(found.id()).isEqualTo(staging.id());

@@ -3,7 +3,10 @@ package io.jenkins.plugins.greyrelease.jenkins.release;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A valid call of every step, as YAML for {@link ObservedController}. NS and CLUSTER stand for the step's target. */
+/**
+ * A valid call of every step, as YAML for {@link ObservedController}. NS and CLUSTER are placeholders for the step's
+ * target.
+ */
 final class StepExamples {
     private static final String APP = "app: cart, namespace: NS, clusters: [CLUSTER]";
     private static final String IMAGE = "image: 'reg.example/shop/cart:2'";
@@ -56,7 +59,7 @@ final class StepExamples {
             "jiraChange: {project: CHG, summary: Release}",
             "gitlabReport: {project: shop/cart, commit: main}");
 
-    /** Not a task: its host has neither clusters nor sources of metrics. */
+    /** An approval is not a task, and its host has no access to clusters or metric sources. */
     static final String APPROVAL = "manualApproval: {message: 'Continue?'}";
 
     private StepExamples() {}

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * The JSON files that an earlier version stored with jobs and runs are still read completely. Their readers ignore
+ * Tests that the JSON files that an earlier version stored with jobs and runs are read completely. The readers ignore
  * unknown fields, so a renamed field would otherwise be lost without an error.
  */
 class StoredJsonTest {
@@ -36,7 +36,7 @@ class StoredJsonTest {
         assertKeeps(ManifestJson.MAPPER.readTree(file.toFile()), written, "");
     }
 
-    /** Today's version may write more fields. */
+    /** Checks that no stored value is lost. The current version may write additional fields. */
     private static void assertKeeps(JsonNode stored, JsonNode written, String path) {
         if (stored.isObject()) {
             stored.fieldNames()

@@ -57,7 +57,7 @@ class TimelineRecorderTest {
         }
     };
 
-    /** A release that shows what it is told to. */
+    /** A fake release whose status the test sets. */
     private final class Shown implements Release {
         private final CompletableFuture<ReleaseResult> result = new CompletableFuture<>();
         private ReleaseStatus picture = pods(4, 0);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class WorkspaceFilesTest {
 
-    /** As {@code /dev/zero}, or a file that grows while it is read. */
+    /** An infinite stream, like {@code /dev/zero} or a file that grows while it is read. */
     private static final class Endless extends InputStream {
         private long given;
 

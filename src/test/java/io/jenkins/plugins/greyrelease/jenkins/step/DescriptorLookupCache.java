@@ -2,7 +2,10 @@ package io.jenkins.plugins.greyrelease.jenkins.step;
 
 import org.jenkinsci.plugins.workflow.steps.StepDescriptor;
 
-/** Has the name of the class through which Declarative finds steps, because descriptors recognize that caller. */
+/**
+ * Has the same name as the class through which Declarative Pipeline looks up steps, because descriptors recognize that
+ * caller.
+ */
 final class DescriptorLookupCache {
     private DescriptorLookupCache() {}
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.jenkinsci.plugins.workflow.steps.BodyExecution;
 import org.jenkinsci.plugins.workflow.steps.BodyExecutionCallback;
 
-/** Notes which runs of a block were started; they end when the test says so. */
+/** Records the block executions that were started. The test decides when they end. */
 final class FakeBodies implements StepBlock.Starter {
     private static int cancellations;
 
@@ -24,17 +24,17 @@ final class FakeBodies implements StepBlock.Starter {
         cancellations = 0;
     }
 
-    /** The callback of the run that was started last. */
+    /** The callback of the most recently started execution. */
     BodyExecutionCallback running() {
         return running;
     }
 
-    /** How many runs were interrupted. */
+    /** The number of interrupted executions. */
     int cancelled() {
         return cancellations;
     }
 
-    /** What a restart makes of it. */
+    /** Serializes and deserializes a block, as a restart does. */
     static StepBlock copy(StepBlock block) {
         try {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -47,7 +47,7 @@ final class FakeBodies implements StepBlock.Starter {
         }
     }
 
-    /** The callback that a restarted pipeline has for the run that was under way. */
+    /** Returns the callback that a restarted pipeline has for the execution that was in progress. */
     static BodyExecutionCallback callbackOf(StepBlock block) {
         return new StepBlock.Ended(block);
     }

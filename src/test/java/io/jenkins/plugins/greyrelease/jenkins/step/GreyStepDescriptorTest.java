@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class GreyStepDescriptorTest {
 
-    /** Otherwise a release with six approvals is six times "Wait for an approval" in Blue Ocean. */
+    /** Otherwise Blue Ocean would show "Wait for an approval" six times for a release with six approvals. */
     @Test
     void listsOfStepsShowTheQuestionOfAnApproval() {
         assertThat(new ManualApprovalStep.DescriptorImpl()
@@ -16,7 +16,7 @@ class GreyStepDescriptorTest {
                 .isEqualTo("Go on in gd9-a?");
     }
 
-    /** {@code StepsTest} shows it in a real Jenkins. */
+    /** {@code StepsTest} verifies this in a real Jenkins. */
     @Test
     void jenkinsHearsThatABlockMayFollowAndThatItNeedNot() {
         StepDescriptor optional = new ClusterFailoverStep.DescriptorImpl();
@@ -31,12 +31,12 @@ class GreyStepDescriptorTest {
         assertThat(parseArgs(new IsolatePodStep.DescriptorImpl())).isFalse();
     }
 
-    /** Named as the method of workflow-cps' {@code DSL} that asks whether a block may follow. */
+    /** Has the name of the workflow-cps {@code DSL} method that checks whether a block is allowed. */
     private static boolean parseArgs(StepDescriptor step) {
         return step.takesImplicitBlockArgument();
     }
 
-    /** Named as the one that refuses a call without a block. */
+    /** Has the name of the {@code DSL} method that rejects a call without a block. */
     private static boolean invokeStep(StepDescriptor step) {
         return step.takesImplicitBlockArgument();
     }

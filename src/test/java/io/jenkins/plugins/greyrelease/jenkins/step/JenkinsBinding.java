@@ -25,7 +25,7 @@ import org.kohsuke.stapler.DataBoundSetter;
  * {@code ModelValidatorImpl} in Declarative 2.2277, for parameters of type {@code Object}, which are never converted.
  */
 public final class JenkinsBinding {
-    /** How the arguments of a call are written. Declarative's validator sees only this. */
+    /** The syntax of a call's arguments, which is all that the Declarative validator sees. */
     public enum Syntax {
         /** No arguments, or {@code name: value}. */
         NAMED,
@@ -90,12 +90,12 @@ public final class JenkinsBinding {
         return types;
     }
 
-    /** The step that a submitted form with these arguments creates. */
+    /** Creates the step as a submitted form with these arguments would. */
     public GreyStep submit(Map<String, Object> arguments) {
         return descriptor.step(arguments);
     }
 
-    /** What the snippet generator reads for a parameter. */
+    /** Reads a parameter as the snippet generator does. */
     public Object get(GreyStep step, String name) throws ReflectiveOperationException {
         return type.getMethod("get" + capital(name)).invoke(step);
     }
@@ -108,9 +108,9 @@ public final class JenkinsBinding {
     }
 
     /**
-     * Whether Declarative's validator lets the call pass.
+     * Whether the Declarative validator accepts the call.
      *
-     * @param names of the named arguments
+     * @param names the names of the named arguments
      */
     public boolean validates(Syntax syntax, Set<?> names) {
         if (!DescriptorLookupCache.finds(descriptor, spec.name())) {
@@ -125,10 +125,10 @@ public final class JenkinsBinding {
     }
 
     /**
-     * Binds a call when it runs. This method and the next have the names of those in {@code DSL}, because descriptors
-     * recognize these callers.
+     * Binds a call at run time. This method and the next have the same names as those in {@code DSL}, because
+     * descriptors recognize these callers.
      *
-     * @param arguments as Groovy passes them: named ones as a leading map
+     * @param arguments as Groovy passes them, with named arguments in a leading map
      * @return empty if the call is rejected
      */
     public Optional<GreyStep> invokeStep(List<?> arguments, boolean block) throws ReflectiveOperationException {

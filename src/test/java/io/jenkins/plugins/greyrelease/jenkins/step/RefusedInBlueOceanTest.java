@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class RefusedInBlueOceanTest {
 
-    /** Blue Ocean shows the field {@code message} of an error, and for any other body only the status. */
+    /** Blue Ocean shows an error's {@code message} field. For any other body it shows only the status. */
     @Test
     void theReasonIsSentWhereBlueOceanLooksForIt() throws IOException {
         SentResponse sent = new SentResponse();
