@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Times as the API writes them: to the second, such as {@code 2026-01-05T08:00:00Z}. Each decision reads the times of
- * the same pods again, and many writes fall into one second, so the latest texts are kept. Thread-safe.
+ * Parses and formats Kubernetes timestamps, which have second precision, such as {@code 2026-01-05T08:00:00Z}. Recent
+ * conversions are cached, because every decision rereads the same pods' timestamps and many writes fall in the same
+ * second. Thread-safe.
  */
 public final class ApiTimes {
     private static final int MOST = 4096;
@@ -16,13 +17,13 @@ public final class ApiTimes {
 
     private ApiTimes() {}
 
-    /** @throws java.time.format.DateTimeParseException if it is no time */
+    /** @throws java.time.format.DateTimeParseException if the text is not a valid timestamp */
     public static Instant parse(String text) {
         Instant known = READ.get(text);
         return known != null ? known : kept(READ, text, Instant.parse(text));
     }
 
-    /** Cuts off what is less than a second. */
+    /** Formats a time, truncated to seconds. */
     public static String text(Instant time) {
         Instant second = time.truncatedTo(ChronoUnit.SECONDS);
         String known = WRITTEN.get(second);

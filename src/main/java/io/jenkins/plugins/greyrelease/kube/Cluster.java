@@ -9,15 +9,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The port to one Kubernetes cluster: all that a release needs of it, and no more.
+ * The interface to one Kubernetes cluster, limited to the operations that a release needs.
  *
- * <p>Every call is asynchronous. A future fails with a {@link KubeException} (never wrapped when observed through
- * {@code whenComplete} on the returned future itself). Objects handed in and out are never changed by either side:
- * build a new object to change one. Those handed out may lack {@code managedFields}. Writes carry the field manager
- * {@code grey-release}.
+ * <p>Every call is asynchronous. A future fails with a {@link KubeException}, which is never wrapped when observed
+ * through {@code whenComplete} on the returned future itself. Neither side may mutate arguments or results; build a new
+ * object instead. Returned objects may lack {@code managedFields}. Writes use the field manager {@code grey-release}.
  *
- * <p>Threads: methods may be called from any thread and do not block; futures and watch callbacks complete on threads
- * of the implementation, and callbacks of one watch never overlap.
+ * <p>Methods may be called from any thread and do not block. Futures and watch callbacks complete on the
+ * implementation's threads, and the callbacks of one watch never overlap.
  */
 public interface Cluster {
 
@@ -25,17 +24,18 @@ public interface Cluster {
     String name();
 
     /**
-     * Reads one object from the API server itself, not from a cache.
+     * Reads one object from the API server, not from a cache.
      *
-     * @param namespace ignored for kinds without namespace
-     * @return fails with NOT_FOUND if it is not there
+     * @param namespace ignored for cluster-scoped kinds
+     * @return fails with NOT_FOUND if the object does not exist
      */
     <T extends HasMetadata> CompletableFuture<T> get(Kind<T> kind, String namespace, String name);
 
     /**
-     * Who owns which fields of an object, as server-side apply knows it; read as {@link #get} reads.
+     * Reads an object's {@code managedFields}, the field ownership of server-side apply, in the same way as
+     * {@link #get}.
      *
-     * @return empty where the cluster keeps no such account
+     * @return empty if the cluster does not track field ownership
      */
     default <T extends HasMetadata> CompletableFuture<List<ManagedFieldsEntry>> owners(
             Kind<T> kind, String namespace, String name) {
@@ -53,10 +53,10 @@ public interface Cluster {
             Kind<T> kind, @CheckForNull String namespace, LabelSelector selector);
 
     /**
-     * Follows changes after {@code resourceVersion} until closed or broken.
+     * Watches for changes after {@code resourceVersion} until the watch is closed or fails.
      *
      * @param namespace null for all namespaces
-     * @param resourceVersion of a {@link Listing} or of the last event
+     * @param resourceVersion the version of a {@link Listing} or of the last event
      */
     <T extends HasMetadata> Watch watch(
             Kind<T> kind,
@@ -69,46 +69,46 @@ public interface Cluster {
     <T extends HasMetadata> CompletableFuture<T> create(Kind<T> kind, T object, WriteOptions options);
 
     /**
-     * Changes the object from what was seen to what is wanted: only what differs between the two is sent, so that
-     * fields which nobody here knows, or reads otherwise than the server, stay as they are.
+     * Updates an object by sending only the difference between its observed and desired state. This preserves fields
+     * that the client's model lacks or interprets differently from the server.
      *
-     * @param seen as the cluster gave it; its {@code metadata.resourceVersion}, if set, must be the current one, else
-     *     CONFLICT
-     * @param wanted made from {@code seen}
+     * @param seen the object as read from the cluster; if its {@code metadata.resourceVersion} is set and stale, the
+     *     call fails with CONFLICT
+     * @param wanted the desired state, derived from {@code seen}
      */
     <T extends HasMetadata> CompletableFuture<T> update(Kind<T> kind, T seen, T wanted, WriteOptions options);
 
-    /** Changes part of the object. */
     <T extends HasMetadata> CompletableFuture<T> patch(
             Kind<T> kind, String namespace, String name, Patch patch, WriteOptions options);
 
     /** Sets the number of replicas through the {@code scale} subresource, as {@code kubectl scale} does. */
     <T extends HasMetadata> CompletableFuture<T> scale(Kind<T> kind, String namespace, String name, int replicas);
 
-    /** Deletes the object; NOT_FOUND if it is gone already, CONFLICT if a precondition of the options does not hold. */
+    /** Deletes the object. Fails with NOT_FOUND if it does not exist, and with CONFLICT if a precondition fails. */
     <T extends HasMetadata> CompletableFuture<Void> delete(
             Kind<T> kind, String namespace, String name, DeleteOptions options);
 
-    /** Asks for the eviction of a pod; TOO_MANY_REQUESTS while a disruption budget forbids it. */
+    /** Evicts a pod. Fails with TOO_MANY_REQUESTS while a PodDisruptionBudget forbids the eviction. */
     CompletableFuture<Void> evict(String namespace, String pod, DeleteOptions options);
 
     /**
-     * Sends a request to a pod through the API server.
+     * Sends a request to a pod through the API server's proxy and expects a redirect.
      *
-     * @return where the pod redirects to: the header {@code Location}; fails if the pod answers otherwise or not at all
+     * @return the {@code Location} header; fails if the pod does not respond with a redirect
      */
     CompletableFuture<String> redirect(PodRequest request);
 
     /**
-     * Runs a command in a container, once. It may run on there if the call fails without an answer.
+     * Runs a command in a container, without retries. If the call fails without a response, the command may still be
+     * running.
      *
-     * @return fails with TIMEOUT when the time of the command is over, and with SERVER_ERROR if it cannot be started
+     * @return fails with TIMEOUT if the command's time limit expires, and with SERVER_ERROR if it cannot be started
      */
     CompletableFuture<PodCommand.Result> exec(PodCommand command);
 
     /**
-     * Follows what a container writes, from its first line or from a time on, until it ends, the log breaks off, or it
-     * is closed. Of a container that has not begun to run there is none: INVALID.
+     * Follows a container's log from the beginning or from a given time, until the container ends, the stream breaks or
+     * the watch is closed. Fails with INVALID if the container has not started.
      */
     Watch log(LogSource source, LogListener listener);
 }

@@ -3,12 +3,12 @@ package io.jenkins.plugins.greyrelease.kube;
 import java.util.Optional;
 
 /**
- * How a delete is done.
+ * Options for a delete request.
  *
- * @param propagation what becomes of the objects it owns
- * @param uid precondition: delete only this object
- * @param resourceVersion precondition: delete only this state of it
- * @param gracePeriodSeconds for pods; empty for the pod's own
+ * @param propagation how dependents are handled
+ * @param uid a precondition on the object's UID
+ * @param resourceVersion a precondition on the object's version
+ * @param gracePeriodSeconds for pods; empty to use the pod's own grace period
  */
 public record DeleteOptions(
         Propagation propagation,
@@ -18,11 +18,11 @@ public record DeleteOptions(
 
     /** Kubernetes' {@code propagationPolicy}. */
     public enum Propagation {
-        /** The object goes now, the garbage collector deletes its dependents later. */
+        /** The object is deleted immediately, and the garbage collector deletes its dependents later. */
         BACKGROUND,
-        /** The dependents go first. */
+        /** The dependents are deleted first. */
         FOREGROUND,
-        /** The dependents stay and lose their owner. */
+        /** The dependents remain and lose their owner reference. */
         ORPHAN
     }
 
@@ -34,7 +34,7 @@ public record DeleteOptions(
         return new DeleteOptions(propagation, Optional.of(uid), Optional.empty(), Optional.empty());
     }
 
-    /** Deletes exactly this state of the object. */
+    /** Returns a copy that deletes the object only at this resource version. */
     public DeleteOptions at(String newResourceVersion) {
         return new DeleteOptions(propagation, uid, Optional.of(newResourceVersion), gracePeriodSeconds);
     }

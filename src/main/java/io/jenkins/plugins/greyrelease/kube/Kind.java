@@ -33,14 +33,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A kind of Kubernetes object: its model class and where the API serves it.
+ * A Kubernetes resource kind, with its model class and API path.
  *
  * @param type the fabric8 model class; {@link GenericKubernetesResource} for custom resources
- * @param group API group, empty for the core group
- * @param version API version, such as {@code v1}
+ * @param group the API group, empty for the core group
+ * @param version the API version, such as {@code v1}
  * @param kind such as {@code Deployment}
- * @param plural path segment, such as {@code deployments}
- * @param namespaced whether objects live in a namespace
+ * @param plural the path segment, such as {@code deployments}
  */
 public record Kind<T extends HasMetadata>(
         Class<T> type, String group, String version, String kind, String plural, boolean namespaced) {
@@ -79,24 +78,27 @@ public record Kind<T extends HasMetadata>(
     public static final Kind<Lease> LEASE = namespaced(Lease.class, "coordination.k8s.io", "v1", "leases");
     public static final Kind<SelfSubjectAccessReview> SELF_SUBJECT_ACCESS_REVIEW =
             clusterWide(SelfSubjectAccessReview.class, "authorization.k8s.io", "v1", "selfsubjectaccessreviews");
-    /** What pods use; served only where a metrics server is installed. */
+    /** Pod resource usage. Served only if a metrics server is installed. */
     public static final Kind<GenericKubernetesResource> POD_METRICS =
             custom("metrics.k8s.io", "v1beta1", "PodMetrics", "pods");
 
     public static final Kind<SelfSubjectRulesReview> SELF_SUBJECT_RULES_REVIEW =
             clusterWide(SelfSubjectRulesReview.class, "authorization.k8s.io", "v1", "selfsubjectrulesreviews");
-    /** Who we are; not served before Kubernetes 1.28. */
+    /** Returns the authenticated user. Not served before Kubernetes 1.28. */
     public static final Kind<SelfSubjectReview> SELF_SUBJECT_REVIEW =
             clusterWide(SelfSubjectReview.class, "authentication.k8s.io", "v1", "selfsubjectreviews");
-    /** KEDA's autoscaler; served only where KEDA is installed. */
+    /** KEDA's autoscaler. Served only if KEDA is installed. */
     public static final Kind<GenericKubernetesResource> SCALED_OBJECT =
             custom("keda.sh", "v1alpha1", "ScaledObject", "scaledobjects");
-    /** Routes of the Gateway API; served only where that is installed. */
+    /** Gateway API routes. Served only if the Gateway API is installed. */
     public static final Kind<GenericKubernetesResource> HTTP_ROUTE = route("HTTPRoute", "httproutes");
 
     public static final Kind<GenericKubernetesResource> GRPC_ROUTE = route("GRPCRoute", "grpcroutes");
 
-    /** Kinds that can lead to a Service and that a release cannot divide. Preflight names them in a rejection. */
+    /**
+     * Kinds that can route to a Service but whose traffic a release cannot split. Preflight lists them when it rejects
+     * a release.
+     */
     public static final Kind<GenericKubernetesResource> INGRESS =
             custom("networking.k8s.io", "v1", "Ingress", "ingresses");
 
@@ -104,7 +106,7 @@ public record Kind<T extends HasMetadata>(
             custom("gateway.networking.k8s.io", "v1alpha2", "TCPRoute", "tcproutes");
     public static final Kind<GenericKubernetesResource> TLS_ROUTE = route("TLSRoute", "tlsroutes");
 
-    /** What receives the requests for routes, and what it is an implementation of. */
+    /** The Gateway that receives the requests for routes, and its GatewayClass. */
     public static final Kind<GenericKubernetesResource> GATEWAY = route("Gateway", "gateways");
 
     public static final Kind<GenericKubernetesResource> GATEWAY_CLASS = new Kind<>(
@@ -115,7 +117,7 @@ public record Kind<T extends HasMetadata>(
             "gatewayclasses",
             false);
 
-    /** Routes of Istio, as versions from 1.22 on serve them; served only where it is installed. */
+    /** Istio routes, in the API version that Istio 1.22 and later serve. Served only if Istio is installed. */
     public static final Kind<GenericKubernetesResource> VIRTUAL_SERVICE =
             custom("networking.istio.io", "v1", "VirtualService", "virtualservices");
 
@@ -137,10 +139,10 @@ public record Kind<T extends HasMetadata>(
         return custom("gateway.networking.k8s.io", "v1", kind, plural);
     }
 
-    /** The vertical autoscaler; served only where it is installed. */
+    /** Served only if the Vertical Pod Autoscaler is installed. */
     public static final Kind<GenericKubernetesResource> VPA =
             custom("autoscaling.k8s.io", "v1", "VerticalPodAutoscaler", "verticalpodautoscalers");
-    /** Istio's subsets; served only where Istio is installed. */
+    /** Defines Istio's subsets. Served only if Istio is installed. */
     public static final Kind<GenericKubernetesResource> DESTINATION_RULE =
             custom("networking.istio.io", "v1", "DestinationRule", "destinationrules");
     /** All versions of {@link #DESTINATION_RULE}, newest first. Part of the public API. */
@@ -164,14 +166,14 @@ public record Kind<T extends HasMetadata>(
             "storage.k8s.io");
 
     /**
-     * Whether every API server serves it. Then a 404 speaks of one object, or comes from somebody on the way; of any
-     * other kind it may mean that it is not installed.
+     * Whether every API server serves this kind. If so, a 404 refers to a single object or comes from a proxy. For
+     * other kinds, a 404 may mean that the kind is not installed.
      */
     public boolean everywhere() {
         return everywhere(group, plural);
     }
 
-    /** As {@link #everywhere()}, of a kind by its group and its path segment. */
+    /** Like {@link #everywhere()}, for a kind given by its group and plural name. */
     public static boolean everywhere(String group, String plural) {
         return BUILT_IN.contains(group) && !plural.equals(SELF_SUBJECT_REVIEW.plural);
     }
@@ -182,17 +184,17 @@ public record Kind<T extends HasMetadata>(
         return (Kind<HasMetadata>) this;
     }
 
-    /** {@code group/version}, or the version alone in the core group. */
+    /** Returns {@code group/version}, or only the version for the core group. */
     public String apiVersion() {
         return group.isEmpty() ? version : group + "/" + version;
     }
 
-    /** {@code deployment/cart}, as errors and logs name an object. */
+    /** Formats an object reference for errors and logs, such as {@code deployment/cart}. */
     public String named(String name) {
         return kind.toLowerCase(java.util.Locale.ROOT) + "/" + name;
     }
 
-    /** Caches are kept by kind: what tells kinds apart is enough. */
+    /** Compares only the fields that identify a kind, because kinds are used as cache keys. */
     @Override
     public boolean equals(Object other) {
         return this == other

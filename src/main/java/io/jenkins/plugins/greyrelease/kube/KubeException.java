@@ -6,41 +6,45 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A call to a cluster that failed. The message says what was being done, to which object in which cluster, and what
- * came back; it never holds a manifest or a secret.
+ * A failed call to a cluster. The message names the operation, the object, the cluster and the response. It never
+ * contains a manifest or a secret.
  */
 public final class KubeException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** What came back, in the terms a caller reacts to. */
+    /** The failure categories that callers distinguish. */
     public enum Reason {
         /** 404. */
         NOT_FOUND,
         /** 409 AlreadyExists on create. */
         ALREADY_EXISTS,
-        /** 409 Conflict, or 422 of a failed JSON Patch {@code test}: look again, decide again. */
+        /** 409 Conflict, or 422 from a failed JSON Patch {@code test}. Reread the object and decide again. */
         CONFLICT,
-        /** 422 or 400: the API server says that the object is wrong. */
+        /** 422 or 400. The API server rejected the object as invalid. */
         INVALID,
-        /** 401 or 403, quota excepted. */
+        /** 401 or 403, except for quota errors. */
         FORBIDDEN,
-        /** 403 from the quota admission. */
+        /** 403 from the ResourceQuota admission controller. */
         QUOTA,
         /** 410: the resourceVersion is too old for a watch; list again. */
         EXPIRED,
         /**
-         * 429; {@link KubeException#retryAfter} says when, if the server did. For an eviction: the budget forbids it.
+         * 429. {@link KubeException#retryAfter} has the delay if the server sent one. For an eviction, this means that
+         * a PodDisruptionBudget forbids it.
          */
         TOO_MANY_REQUESTS,
-        /** 500 and other answers of a server in trouble. The write was not done, as far as the server says. */
+        /** 500 or another server error. According to the server, the write was not applied. */
         SERVER_ERROR,
-        /** No answer in time: the write may have been done. Look before trying again. */
+        /** No response in time. The write may have been applied, so reread the object before retrying. */
         TIMEOUT,
-        /** No connection. The write was not sent, or its fate is unknown: look before trying again. */
+        /**
+         * The connection failed. The write was either not sent or its result is unknown, so reread the object before
+         * retrying.
+         */
         UNREACHABLE,
         /**
-         * No connection, because a certificate has expired or is not trusted. It stays like this until a person gives
-         * one of the two sides another certificate.
+         * The connection failed because a certificate has expired or is not trusted. This persists until a user
+         * replaces the certificate on the client or the server.
          */
         UNTRUSTED
     }
@@ -53,20 +57,19 @@ public final class KubeException extends RuntimeException {
     private final transient Duration retryAfter;
 
     /**
-     * @param cluster name of the cluster
-     * @param doing what was being tried, such as {@code update deployment/cart in shop}
-     * @param reason what came back
-     * @param status HTTP status, 0 without an answer
-     * @param answer the server's own words
+     * @param cluster the cluster's name
+     * @param doing the attempted operation, such as {@code update deployment/cart in shop}
+     * @param status the HTTP status, or 0 if there was no response
+     * @param answer the server's error message
      */
     public KubeException(String cluster, String doing, Reason reason, int status, String answer) {
         this(cluster, doing, reason, status, answer, null);
     }
 
-    /** As above, with the server's {@code Retry-After}. */
+    /** Creates an exception with the server's {@code Retry-After}. */
     public KubeException(String cluster, String doing, Reason reason, int status, String answer, Duration retryAfter) {
-        // Conflicts and missing objects are everyday answers. Their stack trace costs more than the call, and says less
-        // than the message.
+        // Conflicts and missing objects are routine. Their stack trace costs more than the call and adds nothing to the
+        // message.
         super(
                 "cluster " + cluster + ": " + words(doing, status, answer),
                 null,
@@ -85,7 +88,7 @@ public final class KubeException extends RuntimeException {
         return words(doing, status, answer);
     }
 
-    /** The message with a code. */
+    /** Returns the message in a translatable form. */
     public Message message() {
         return Message.inCluster(cluster, words());
     }
@@ -94,7 +97,9 @@ public final class KubeException extends RuntimeException {
         return doing + ": " + (status == 0 ? "" : status + " ") + answer;
     }
 
-    /** The port's own exception; any other is an error in this program and comes out as SERVER_ERROR with its text. */
+    /**
+     * Unwraps a KubeException. Any other exception indicates a bug and is converted to a SERVER_ERROR with its text.
+     */
     public static KubeException of(String cluster, String doing, Throwable failure) {
         Throwable cause = Causes.of(failure);
         return cause instanceof KubeException kube
@@ -102,27 +107,25 @@ public final class KubeException extends RuntimeException {
                 : new KubeException(cluster, doing, Reason.SERVER_ERROR, 0, cause.toString());
     }
 
-    /** What came back. */
     public Reason reason() {
         return reason;
     }
 
-    /** The HTTP status, 0 without an answer. */
+    /** The HTTP status, or 0 if there was no response. */
     public int status() {
         return status;
     }
 
-    /** The cluster that was asked. */
     public String cluster() {
         return cluster;
     }
 
-    /** The server's own words. */
+    /** The server's error message. */
     public String answer() {
         return answer;
     }
 
-    /** When the server wants to be asked again, if it said. */
+    /** The server's {@code Retry-After} delay, if it sent one. */
     public Optional<Duration> retryAfter() {
         return Optional.ofNullable(retryAfter);
     }
@@ -136,7 +139,7 @@ public final class KubeException extends RuntimeException {
                 || status == 503;
     }
 
-    /** Whether looking again and deciding again is the right answer, now or after a moment. */
+    /** Whether the failure is transient, so that the caller should reread and retry, immediately or after a delay. */
     public boolean passing() {
         return switch (reason) {
             case CONFLICT, EXPIRED, TOO_MANY_REQUESTS, SERVER_ERROR, TIMEOUT, UNREACHABLE, UNTRUSTED -> true;

@@ -13,11 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a namespace's LimitRanges fill into containers that say nothing, when their pods are made. */
+/**
+ * Applies the defaults that a namespace's LimitRanges add to containers without requests or limits when a pod is
+ * created.
+ */
 public final class LimitDefaults {
     private LimitDefaults() {}
 
-    /** The template with these defaults; itself if there are none. */
+    /** Returns the template with the defaults applied, or the same template if there are none. */
     public static PodTemplateSpec fill(PodTemplateSpec template, List<LimitRange> ranges) {
         PodTemplateSpec filled = template;
         for (LimitRange range : ranges) {
@@ -44,7 +47,8 @@ public final class LimitDefaults {
     private static Container fill(Container container, LimitRangeItem item) {
         ResourceRequirements own =
                 container.getResources() == null ? new ResourceRequirements() : container.getResources();
-        // what is limited and requests nothing requests its limit: the API server says so before it looks at defaults
+        // a missing request defaults to the container's own limit; the API server applies this rule before LimitRange
+        // defaults
         Map<String, Quantity> requests = joined(own.getLimits(), own.getRequests());
         return new ContainerBuilder(container)
                 .editOrNewResources()

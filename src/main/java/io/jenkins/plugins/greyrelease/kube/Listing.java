@@ -3,10 +3,11 @@ package io.jenkins.plugins.greyrelease.kube;
 import java.util.List;
 
 /**
- * What a list call found.
+ * The result of a list call.
  *
  * @param items in the server's order, by namespace and name
- * @param resourceVersion where a watch goes on; empty where the API stores nothing, and has no watches
+ * @param resourceVersion the version from which to start a watch; empty for APIs that store nothing and cannot be
+ *     watched
  */
 public record Listing<T>(List<T> items, String resourceVersion) {
     public Listing {

@@ -3,25 +3,25 @@ package io.jenkins.plugins.greyrelease.kube;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Hears a container's log. Calls for one log never overlap. */
+/** Receives a container's log. Calls for one log never overlap. */
 public interface LogListener {
 
-    /** The server has accepted the request. A log without lines has no other call until it ends. */
+    /** Called when the server has accepted the request. If the log is empty, no other call follows until it ends. */
     default void opened() {}
 
     /**
-     * A line.
+     * Receives a line.
      *
-     * @param at when the container wrote it; two lines may have the same time
-     * @param text without the end of line
+     * @param at when the container wrote the line; two lines may have the same time
+     * @param text the line without its newline
      */
     void line(Instant at, String text);
 
     /**
-     * No more comes; the last call.
+     * Called last, when the stream has ended.
      *
-     * @param cause empty: the server ended it, because the container ended or because its node started a new log file,
-     *     which looks the same from here. Otherwise what broke it
+     * @param cause the error that broke the stream; empty if the server ended it, either because the container ended or
+     *     because the node rotated the log file (the client cannot distinguish the two)
      */
     void closed(Optional<KubeException> cause);
 }

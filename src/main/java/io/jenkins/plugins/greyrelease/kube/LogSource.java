@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Whose log is read.
+ * Identifies the container log to read.
  *
- * @param container of the pod; it has begun to run, or has ended
- * @param since only lines from the second of this time on; empty: all that the node keeps
+ * @param container a container that is running or has terminated
+ * @param since the earliest time to include, with second precision; empty for all lines that the node retains
  */
 public record LogSource(String namespace, String pod, String container, Optional<Instant> since) {}

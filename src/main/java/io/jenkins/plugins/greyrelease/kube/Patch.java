@@ -1,10 +1,11 @@
 package io.jenkins.plugins.greyrelease.kube;
 
 /**
- * A change of part of an object.
+ * A partial update of an object.
  *
- * @param type how {@code body} is read
- * @param body JSON; may carry {@code metadata.resourceVersion} as a precondition (not in JSON Patch: use {@code test})
+ * @param type the format of {@code body}
+ * @param body JSON; may include {@code metadata.resourceVersion} as a precondition, except in a JSON Patch, which uses
+ *     {@code test}
  */
 public record Patch(Type type, String body) {
 

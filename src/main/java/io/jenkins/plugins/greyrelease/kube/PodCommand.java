@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A command for a container of a pod that runs.
+ * A command to execute in a container of a running pod.
  *
- * @param container its name
- * @param words the program and its arguments, as they are: no shell reads them
- * @param most how many bytes of output, and of errors, are kept; the rest is dropped
- * @param limit how long it may take
+ * @param container the container's name
+ * @param words the program and its arguments, which no shell interprets
+ * @param most the maximum number of bytes to keep from each of stdout and stderr
+ * @param limit the timeout
  */
 public record PodCommand(String namespace, String pod, String container, List<String> words, int most, Duration limit) {
     public PodCommand {
@@ -17,12 +17,11 @@ public record PodCommand(String namespace, String pod, String container, List<St
     }
 
     /**
-     * How it ended.
+     * The result of a command.
      *
-     * @param exitCode of the program
-     * @param output what it wrote to its standard output
-     * @param errors and to its standard error
-     * @param cut whether there was more than is kept
+     * @param output the standard output
+     * @param errors the standard error
+     * @param cut whether the output was truncated
      */
     public record Result(int exitCode, String output, String errors, boolean cut) {}
 }

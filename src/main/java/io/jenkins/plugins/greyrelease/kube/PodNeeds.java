@@ -18,21 +18,21 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The ConfigMaps and Secrets without which a pod's volumes are not mounted, or a container is not started. What is
- * optional is left out, and so is the ConfigMap that Kubernetes puts into every namespace.
+ * Lists the ConfigMaps and Secrets that a pod requires to mount its volumes and start its containers. Omits optional
+ * references and the ConfigMap that Kubernetes creates in every namespace.
  */
 public final class PodNeeds {
     private static final String EVERYWHERE = "kube-root-ca.crt";
 
     /**
-     * One of them.
+     * One required ConfigMap or Secret.
      *
      * @param kind {@link Kind#CONFIG_MAP} or {@link Kind#SECRET}
-     * @param entry that it must have; empty: any
+     * @param entry the required key; empty if no particular key is required
      */
     public record Need(Kind<? extends HasMetadata> kind, String name, String entry) {
 
-        /** What a kubelet says if it is not met; empty if it is. */
+        /** Returns the kubelet's error message if the requirement is not met, otherwise an empty string. */
         public String unmet(HasMetadata found, String namespace) {
             if (found == null) {
                 return kind.kind().toLowerCase(java.util.Locale.ROOT) + " \"" + name + "\" not found";

@@ -3,10 +3,9 @@ package io.jenkins.plugins.greyrelease.kube;
 import java.util.Map;
 
 /**
- * A GET request to a pod over HTTP.
+ * An HTTP GET request to a pod.
  *
- * @param port on which the pod listens
- * @param headers among them {@code Host}, where the pod tells hosts apart
+ * @param headers include {@code Host} if the pod serves virtual hosts
  */
 public record PodRequest(String namespace, String pod, int port, String path, Map<String, String> headers) {
     public PodRequest {

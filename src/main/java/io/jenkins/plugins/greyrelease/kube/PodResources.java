@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * What a whole pod asks for, as scheduler and quotas count it (PodRequests and PodLimits of upstream's
- * component-helpers/resource): containers and sidecars together, or what the init containers need where that is more;
- * what the pod itself says comes first; the overhead of its runtime class on top.
+ * Computes a pod's effective requests and limits as the scheduler and quotas do (see PodRequests and PodLimits in
+ * upstream's component-helpers/resource). The result is the sum of containers and sidecars, or the init containers'
+ * requirement if that is higher. Pod-level resources take precedence, and the RuntimeClass overhead is added.
  */
 public final class PodResources {
     private PodResources() {}
 
-    /** By resource, such as {@code cpu}; a container that only has limits requests as much. */
+    /** Returns the requests by resource name, such as {@code cpu}. A missing request defaults to the limit. */
     public static Map<String, BigDecimal> requests(PodSpec spec) {
         Map<String, BigDecimal> all = ofContainers(spec, PodResources::requested);
         Map<String, BigDecimal> own = amounts(part(spec.getResources(), ResourceRequirements::getRequests));
@@ -34,7 +34,7 @@ public final class PodResources {
         return all;
     }
 
-    /** By resource, such as {@code memory}. */
+    /** Returns the limits by resource name, such as {@code memory}. */
     public static Map<String, BigDecimal> limits(PodSpec spec) {
         Map<String, BigDecimal> all =
                 ofContainers(spec, each -> amounts(part(each.getResources(), ResourceRequirements::getLimits)));
@@ -44,12 +44,12 @@ public final class PodResources {
         return all;
     }
 
-    /** Whether it starts before the containers and runs beside them. */
+    /** Whether an init container is a sidecar, which keeps running alongside the main containers. */
     public static boolean isSidecar(Container initContainer) {
         return "Always".equals(initContainer.getRestartPolicy());
     }
 
-    /** Whether nothing of the pod asks for CPU or memory. */
+    /** Whether the pod has no CPU or memory requests or limits. */
     static boolean bestEffort(PodSpec spec) {
         Set<String> counted = Set.of("cpu", "memory");
         return requests(spec).keySet().stream().noneMatch(counted::contains)

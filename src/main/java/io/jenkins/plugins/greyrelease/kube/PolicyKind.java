@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Custom resources that attach to a Service or to one rule of a route by its name. A traffic release sends requests to
- * Services and rules with other names, so it has to copy such a policy or reject the release.
+ * Custom resources that attach to a Service or a route rule by name. A traffic release sends requests to Services and
+ * rules with other names, so it must copy such a policy or reject the release.
  */
 public enum PolicyKind {
     DESTINATION_RULE(

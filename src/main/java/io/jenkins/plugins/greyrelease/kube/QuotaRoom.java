@@ -16,15 +16,15 @@ public final class QuotaRoom {
     private QuotaRoom() {}
 
     /**
-     * What a quota lacks.
+     * A resource for which a quota is insufficient.
      *
-     * @param quota its name
-     * @param left what it leaves of {@code resource}
-     * @param need what the pods would take of it; more than {@code left}
+     * @param quota the quota's name
+     * @param left the remaining amount of {@code resource}
+     * @param need the amount that the pods require, which exceeds {@code left}
      */
     public record Shortfall(String quota, String resource, BigDecimal left, BigDecimal need) {
 
-        /** {@code ResourceQuota/team leaves 2 of pods, the 3 extra pods need 3}. */
+        /** Returns a message such as {@code ResourceQuota/team leaves 2 of pods, the 3 extra pods need 3}. */
         public String says(String pods) {
             return "ResourceQuota/" + quota + " leaves " + plain(left) + " of " + resource + ", " + pods + " need "
                     + plain(need);
@@ -32,9 +32,9 @@ public final class QuotaRoom {
     }
 
     /**
-     * What is missing for {@code extra} more pods; none if there is room.
+     * Returns the shortfalls for {@code extra} more pods, or an empty list if they fit.
      *
-     * <p>Example: 2 pods left of {@code pods: 12}, 3 more pods: left 2, need 3.
+     * <p>Example: if 2 pods remain of {@code pods: 12} and 3 more are requested, left is 2 and need is 3.
      */
     public static List<Shortfall> shortfalls(List<ResourceQuota> quotas, PodTemplateSpec template, int extra) {
         Map<String, BigDecimal> needs = needs(template, extra);
@@ -50,7 +50,8 @@ public final class QuotaRoom {
             Optional.ofNullable(quota.getSpec().getHard()).orElse(Map.of()).forEach((resource, hard) -> {
                 BigDecimal need = needs.getOrDefault(resource, BigDecimal.ZERO);
                 BigDecimal left = amount(hard).subtract(amount(used.get(resource)));
-                // what is overdrawn but not asked for forbids nothing, as upstream's quota admission has it
+                // as in upstream's quota admission, an exceeded quota does not block pods that do not request that
+                // resource
                 if (need.signum() > 0 && need.compareTo(left) > 0) {
                     found.add(new Shortfall(quota.getMetadata().getName(), resource, left, need));
                 }
@@ -59,7 +60,7 @@ public final class QuotaRoom {
         return found;
     }
 
-    /** The same quotas once {@code extra} more pods of the template are there. */
+    /** Returns the quotas as they would be after creating {@code extra} more pods of the template. */
     public static List<ResourceQuota> after(List<ResourceQuota> quotas, PodTemplateSpec template, int extra) {
         Map<String, BigDecimal> needs = needs(template, extra);
         return quotas.stream()

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which pods a quota counts, as upstream's podMatchesScopeFunc has it (pkg/quota/v1/evaluator/core/pods.go). Scopes
- * that are not known here count none.
+ * Determines which pods a quota applies to, following upstream's podMatchesScopeFunc
+ * (pkg/quota/v1/evaluator/core/pods.go). Unknown scopes match no pod.
  */
 final class QuotaScopes {
     private QuotaScopes() {}
 
-    /** Whether the quota counts pods like this one: all its scopes must fit. */
+    /** Whether the quota applies to the pod. All of its scopes must match. */
     static boolean count(ResourceQuota quota, PodSpec pod) {
         List<String> scopes = Optional.ofNullable(quota.getSpec().getScopes()).orElse(List.of());
         List<ScopedResourceSelectorRequirement> expressions = Optional.ofNullable(

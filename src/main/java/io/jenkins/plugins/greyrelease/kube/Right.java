@@ -6,12 +6,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What may have to be done to a kind of object, and what for.
+ * An RBAC permission on a kind, and the reason why it is needed.
  *
- * @param resource plural name of the kind, with a subresource if that is meant, such as {@code pods/eviction}
- * @param verbs as RBAC knows them, at least one, in the order people read them
- * @param whole whether {@code update} does where {@code patch} is wanted: see {@link Cluster#update}
- * @param why goes on after "needed": {@code to count pods}
+ * @param resource the kind's plural name, optionally with a subresource, such as {@code pods/eviction}
+ * @param verbs one or more RBAC verbs, in display order
+ * @param whole whether {@code update} is accepted in place of {@code patch}; see {@link Cluster#update}
+ * @param why the text that follows "needed" in a message, such as {@code to count pods}
  */
 public record Right(Kind<?> kind, String resource, List<String> verbs, boolean whole, String why) {
     private static final String PATCH = "patch";
@@ -21,22 +21,28 @@ public record Right(Kind<?> kind, String resource, List<String> verbs, boolean w
         verbs = List.copyOf(verbs);
     }
 
-    /** @param verbs separated by blanks */
+    /** @param verbs space-separated RBAC verbs */
     static Right to(String verbs, Kind<?> kind, String why) {
         return new Right(kind, kind.plural(), List.of(verbs.split(" ")), false, why);
     }
 
-    /** One whose {@code patch} is for {@link Cluster#update}: roles of older versions have {@code update} instead. */
+    /**
+     * Creates a permission whose {@code patch} verb is used for {@link Cluster#update}. Roles from older versions grant
+     * {@code update} instead, which is also accepted.
+     */
     static Right toChange(String verbs, Kind<?> kind, String why) {
         return new Right(kind, kind.plural(), List.of(verbs.split(" ")), true, why);
     }
 
-    /** What a release needs of objects in which it divides requests. */
+    /** The permission that a release needs on the routes in which it splits traffic. */
     public static Right ofRoutes(Kind<?> kind) {
         return toChange("get list watch patch", kind, "to set the weights of the app's routes");
     }
 
-    /** What a release needs for one kind of policy. It copies those of Services, and only reads those of rules. */
+    /**
+     * The permission that a release needs on one kind of policy. It copies Service policies and only reads rule
+     * policies.
+     */
     public static Right ofPolicies(PolicyKind type) {
         return type.target() == PolicyKind.Target.SERVICE
                 ? toChange("list watch create patch delete", type.kind(), "to copy the policies of the app's Services")
@@ -48,7 +54,7 @@ public record Right(Kind<?> kind, String resource, List<String> verbs, boolean w
         return new Right(kind, kind.plural() + "/" + subresource, List.of(verbs.split(" ")), false, why);
     }
 
-    /** The part of it that names a subresource; empty for the kind itself. */
+    /** Returns the subresource, or an empty string if there is none. */
     String subresource() {
         return resource.equals(kind.plural())
                 ? ""
@@ -56,10 +62,10 @@ public record Right(Kind<?> kind, String resource, List<String> verbs, boolean w
     }
 
     /**
-     * What somebody lacks of a right.
+     * The missing part of a permission.
      *
-     * @param verbs those that are missing
-     * @param namespace empty: all of them
+     * @param verbs the missing verbs
+     * @param namespace empty for all namespaces
      */
     public record Lack(Right right, List<String> verbs, String namespace) {
 
@@ -67,7 +73,10 @@ public record Right(Kind<?> kind, String resource, List<String> verbs, boolean w
             verbs = List.copyOf(verbs);
         }
 
-        /** {@code no right to get, list deployments.apps in namespace shop, needed to make the canary}. */
+        /**
+         * Returns a message such as {@code no right to get, list deployments.apps in namespace shop, needed to make the
+         * canary}.
+         */
         public String words() {
             String where = !right.kind.namespaced()
                     ? ""
@@ -78,12 +87,12 @@ public record Right(Kind<?> kind, String resource, List<String> verbs, boolean w
         }
     }
 
-    /** Whether a verb of this right may be done, given which verbs the cluster allows. */
+    /** Whether a verb of this permission is granted, given the verbs that the cluster allows. */
     boolean given(String verb, Predicate<String> allowed) {
         return allowed.test(verb) || whole && verb.equals(PATCH) && allowed.test(UPDATE);
     }
 
-    /** What of it is missing, if these verbs are all that is allowed. */
+    /** Returns the missing verbs, given the allowed ones. */
     Optional<Lack> lack(List<String> allowed, String namespace) {
         List<String> missing =
                 verbs.stream().filter(verb -> !allowed.contains(verb)).toList();

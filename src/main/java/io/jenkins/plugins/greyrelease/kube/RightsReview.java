@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Asks a cluster which rights are missing: one question for all of a namespace's rights; one for each right that the
- * answer does not show where the cluster says that it is incomplete (it has authorizers beside RBAC), and for all of
- * them where there is no namespace to ask about.
+ * Finds the permissions that the client lacks in a cluster. One SelfSubjectRulesReview covers a namespace. If its
+ * result is incomplete because the cluster has authorizers other than RBAC, each unconfirmed permission is checked with
+ * a SelfSubjectAccessReview. Without a namespace, every permission is checked that way.
  */
 public record RightsReview(Cluster cluster, String namespace) {
     private static final String ANY = "*";
 
     /**
-     * What is missing, in the order of the rights; empty if nothing is.
+     * Returns the missing permissions in the given order.
      *
-     * @param namespace empty: all of them
-     * @return fails with a {@link KubeException} where the cluster does not answer
+     * @param namespace empty for all namespaces
+     * @return fails with a {@link KubeException} if the cluster does not respond
      */
     public static CompletableFuture<List<Right.Lack>> missing(Cluster cluster, List<Right> rights, String namespace) {
         return new RightsReview(cluster, namespace).missing(rights);
@@ -97,7 +97,7 @@ public record RightsReview(Cluster cluster, String namespace) {
                         && Boolean.TRUE.equals(answer.getStatus().getAllowed()));
     }
 
-    /** Rules for single objects, by name, are no right on a kind. */
+    /** Ignores rules with resourceNames, because they do not grant access to the whole kind. */
     private static List<String> allowed(Right right, List<ResourceRule> rules) {
         return right.verbs().stream()
                 .filter(verb -> rules.stream()

@@ -4,16 +4,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The rights that the steps need in a cluster: the one table of them. {@code examples/rbac} has each role as a
- * ClusterRole of the same name; tests hold both against the calls that are really made.
+ * The single source of the RBAC permissions that the steps need. {@code examples/rbac} defines each role as a
+ * ClusterRole of the same name, and tests check both against the calls that are actually made.
  *
- * <p>Kinds that only some clusters serve (KEDA's, Istio's, the vertical autoscaler) are among them: an API server says
- * "forbidden" before it says that it does not know a kind, so without the right nobody can tell whether it is there.
+ * <p>The roles include kinds that only some clusters serve (KEDA, Istio, the Vertical Pod Autoscaler). An API server
+ * returns 403 before it checks whether a kind exists, so without the permission a client cannot determine whether the
+ * kind is installed.
  *
- * @param name of the ClusterRole
- * @param file in {@code examples/rbac}
- * @param steps that need it, as the Jenkinsfile or the command {@code grey} names them
- * @param everywhere whether it is needed in all namespaces, for what lives in none
+ * @param name the ClusterRole's name
+ * @param file the file in {@code examples/rbac}
+ * @param steps the Pipeline steps and {@code grey} commands that need the role
+ * @param everywhere whether the role is needed cluster-wide, for example for cluster-scoped kinds
  */
 public record Role(String name, String file, List<String> steps, boolean everywhere, List<Right> rights) {
 
@@ -48,7 +49,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.toChange("get create patch", Kind.CONFIG_MAP, "to keep the record"),
                     Right.toChange("get create patch delete", Kind.LEASE, "to say who drives the release")));
 
-    /** Releases of configuration, beside {@link #RELEASE}. */
+    /** For configuration releases, in addition to {@link #RELEASE}. */
     public static final Role CONFIG = new Role(
             "grey-config",
             "config.yaml",
@@ -56,7 +57,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
             false,
             List.of(Right.to("list delete", Kind.CONFIG_MAP, "to delete configuration that no version reads")));
 
-    /** Releases that set the weights of routes, beside {@link #RELEASE}. */
+    /** For releases that set route weights, in addition to {@link #RELEASE}. */
     public static final Role TRAFFIC = new Role(
             "grey-traffic",
             "traffic.yaml",
@@ -80,7 +81,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                                     .map(kind -> Right.to("list", kind, "to name a route that cannot be divided")))
                     .toList());
 
-    /** Releases that write rules for proxies, beside {@link #TRAFFIC}. */
+    /** For releases that write proxy rules, in addition to {@link #TRAFFIC}. */
     public static final Role PROXY_RULES = new Role(
             "grey-proxy-rules",
             "proxy-rules.yaml",
@@ -88,7 +89,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
             false,
             List.of(Right.ofRoutes(Kind.CONFIG_MAP)));
 
-    /** Proxies that follow rules and pods. */
+    /** For proxies that watch rules and endpoints. */
     public static final Role PROXIES = new Role(
             "grey-proxies",
             "proxies.yaml",
@@ -99,7 +100,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list watch", Kind.SERVICE, "to see which port a Service leads to"),
                     Right.to("list watch", Kind.ENDPOINT_SLICE, "to see which pods serve")));
 
-    /** Gateways in front of the routes, wherever they are, beside {@link #TRAFFIC}. */
+    /** For reading the routes' Gateways in any namespace, in addition to {@link #TRAFFIC}. */
     public static final Role GATEWAYS = new Role(
             "grey-gateways",
             "gateways.yaml",
@@ -109,7 +110,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("get", Kind.GATEWAY, "to see through which gateway requests come"),
                     Right.to("get", Kind.GATEWAY_CLASS, "to see what the gateway supports")));
 
-    /** Pods of gateways that are asked whether they follow a route, beside {@link #TRAFFIC}. */
+    /** For probing whether gateway pods have applied a route, in addition to {@link #TRAFFIC}. */
     public static final Role GATEWAY_PROBES = new Role(
             "grey-gateway-probes",
             "gateway-probes.yaml",
@@ -121,7 +122,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list", Kind.ENDPOINT_SLICE, "to find the gateway's pods"),
                     Right.to("get", Kind.POD, "proxy", "to ask them whether they follow a route")));
 
-    /** Logs of both versions of a release, beside {@link #RELEASE}. */
+    /** For reading the logs of both versions in a release, in addition to {@link #RELEASE}. */
     public static final Role LOG_GATE = new Role(
             "grey-log-gate",
             "log-gate.yaml",
@@ -131,7 +132,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list", Kind.POD, "to see which pods run which version"),
                     Right.to("get", Kind.POD, "log", "to count lines in their logs")));
 
-    /** Autoscalers that are written and checked. */
+    /** For writing and checking autoscalers. */
     public static final Role HPA_POLICY = new Role(
             "grey-hpa-policy",
             "hpa-policy.yaml",
@@ -145,7 +146,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list", Kind.VPA, "to see whether the vertical autoscaler works against it"),
                     Right.to("list", Kind.RESOURCE_QUOTA, "to see whether there is room for the most pods")));
 
-    /** Disruption budgets that are checked, and made where they are missing. */
+    /** For checking PodDisruptionBudgets and creating missing ones. */
     public static final Role PDB_GUARD = new Role(
             "grey-pdb-guard",
             "pdb-guard.yaml",
@@ -159,7 +160,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list", Kind.SCALED_OBJECT, "to see how few pods are left at times"),
                     Right.toChange("list create patch delete", Kind.PDB, "to check budgets and make missing ones")));
 
-    /** Nodes that are emptied for their maintenance; pods of all namespaces are on them. */
+    /** For draining nodes, which run pods from all namespaces. */
     public static final Role NODE_MAINTENANCE = new Role(
             "grey-node-maintenance",
             "node-maintenance.yaml",
@@ -178,7 +179,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list", Kind.ENDPOINT_SLICE, "to see whether an app is served elsewhere"),
                     Right.toChange("get create patch delete", Kind.LEASE, "to be the only one who empties nodes")));
 
-    /** Labels of nodes. */
+    /** For labelling nodes. */
     public static final Role NODE_LABELS = new Role(
             "grey-node-labels",
             "node-labels.yaml",
@@ -199,7 +200,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list", Kind.DAEMON_SET, "to see which nodes would lose a pod"),
                     Right.toChange("get create patch delete", Kind.LEASE, "to keep two runs from overlapping")));
 
-    /** What workloads request. */
+    /** For reading the resource requests of workloads. */
     public static final Role CAPACITY_ADVICE = new Role(
             "grey-capacity-advice",
             "capacity-advice.yaml",
@@ -211,7 +212,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list", Kind.DAEMON_SET, "to see what is requested of the nodes"),
                     Right.to("list", Kind.HPA, "to see which apps are scaled by what they request")));
 
-    /** Apps by rack. */
+    /** For checking how apps are spread over racks. */
     public static final Role RACK_SPREAD = new Role(
             "grey-rack-spread",
             "rack-spread.yaml",
@@ -223,7 +224,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list", Kind.DEPLOYMENT, "to see which app a pod is of"),
                     Right.to("list", Kind.REPLICA_SET, "to see which app a pod is of")));
 
-    /** Single pods that are taken out of service. */
+    /** For taking individual pods out of service. */
     public static final Role ISOLATE_POD = new Role(
             "grey-isolate-pod",
             "isolate-pod.yaml",
@@ -240,7 +241,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list", Kind.NETWORK_POLICY, "to see which labels should stay"),
                     Right.toChange("get create patch", Kind.CONFIG_MAP, "to note it in the history")));
 
-    /** Apps that move from cluster to cluster; their room depends on the pods of all namespaces. */
+    /** For moving apps between clusters. Free capacity depends on the pods of all namespaces. */
     public static final Role CLUSTER_FAILOVER = new Role(
             "grey-cluster-failover",
             "cluster-failover.yaml",
@@ -260,7 +261,10 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("get", Kind.PVC, "to see whether pods can start there"),
                     Right.to("get", Kind.SERVICE_ACCOUNT, "to see whether pods can start there")));
 
-    /** The lock and further checks of failovers, in addition to {@link #CLUSTER_FAILOVER}. Without it, they warn. */
+    /**
+     * For the failover lock and additional checks, in addition to {@link #CLUSTER_FAILOVER}. Without this role, a
+     * failover logs a warning.
+     */
     public static final Role FAILOVER_CHECKS = new Role(
             "grey-failover-checks",
             "failover-checks.yaml",
@@ -273,7 +277,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list", Kind.CRON_JOB, "to name the workloads that stay behind"),
                     Right.to("list", Kind.STORAGE_CLASS, "to see whether a claim can bind")));
 
-    /** Commands in pods. */
+    /** For executing commands in pods. */
     public static final Role POD_EXEC = new Role(
             "grey-pod-exec",
             "pod-exec.yaml",
@@ -299,7 +303,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list", Kind.SCALED_OBJECT, "to leave alone what KEDA scales"),
                     Right.toChange("get create patch delete", Kind.LEASE, "to be the only one who scales the app")));
 
-    /** Telling others which pods run where. */
+    /** For reporting pod events to external systems. */
     public static final Role EVENTS = new Role(
             "grey-events",
             "events.yaml",
@@ -311,7 +315,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.toChange("get create patch", Kind.CONFIG_MAP, "to note how far others were told"),
                     Right.toChange("get create patch delete", Kind.LEASE, "to be the only one who tells")));
 
-    /** Images that are built from Dockerfiles, in a namespace that is there for that. */
+    /** For building images from Dockerfiles in a dedicated namespace. */
     public static final Role IMAGE_BUILDS = new Role(
             "grey-image-builds",
             "image-builds.yaml",
@@ -326,7 +330,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list", Kind.EVENT, "to say why a build does not begin"),
                     Right.to("list", Kind.RESOURCE_QUOTA, "to see whether there is room")));
 
-    /** Looking on. */
+    /** For the read-only commands. */
     public static final Role STATUS = new Role(
             "grey-status",
             "status.yaml",
@@ -338,7 +342,7 @@ public record Role(String name, String file, List<String> steps, boolean everywh
                     Right.to("list", Kind.POD, "to say why pods are not ready"),
                     Right.to("get", Kind.LEASE, "to see who drives them")));
 
-    /** All roles, the one that every user needs first; a new one is added here. */
+    /** All roles, starting with the one that every user needs. Add new roles here. */
     public static final List<Role> ALL = List.of(
             RELEASE,
             CONFIG,

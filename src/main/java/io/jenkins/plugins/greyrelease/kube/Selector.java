@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What Kubernetes' label selectors mean. An empty selector matches everything, an absent one nothing. */
+/** Evaluates Kubernetes label selectors. An empty selector matches everything, and a null selector matches nothing. */
 public final class Selector {
 
     /** Matches every object. */
@@ -14,7 +14,7 @@ public final class Selector {
 
     private Selector() {}
 
-    /** A selector that demands these labels. */
+    /** Creates a selector that requires these labels. */
     public static LabelSelector of(Map<String, String> labels) {
         LabelSelector selector = new LabelSelector();
         selector.setMatchLabels(labels == null ? null : new LinkedHashMap<>(labels));

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Label selectors as they stand in a query, and as {@code kubectl} takes them. */
+/** Parses label selectors in the string syntax of query parameters and {@code kubectl}. */
 public final class SelectorText {
     private static final Pattern SET = Pattern.compile("(\\S+)\\s+(in|notin)\\s*\\(([^)]*)\\)");
     private static final Pattern EQUAL = Pattern.compile("([^\\s=!]+)\\s*(==|=|!=)\\s*(\\S*)");
@@ -16,16 +16,16 @@ public final class SelectorText {
     private SelectorText() {}
 
     /**
-     * Reads a selector, such as {@code app=cart,tier in (a, b),!old}.
+     * Parses a selector such as {@code app=cart,tier in (a, b),!old}.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the text is not a valid selector
      */
     public static LabelSelector parse(String text) {
         if (text == null || text.isBlank()) {
             return Selector.EVERYTHING;
         }
         LabelSelectorBuilder selector = new LabelSelectorBuilder();
-        // a comma inside brackets parts values, not terms
+        // a comma inside parentheses separates values, not terms
         for (String term : text.split(",(?![^(]*\\))")) {
             add(selector, term.strip());
         }

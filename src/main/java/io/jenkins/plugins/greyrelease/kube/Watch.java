@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.kube;
 
 /** A running watch. */
 public interface Watch extends AutoCloseable {
-    /** Ends the watch; no callback begins after it returned on the thread that runs the callbacks. */
+    /** Ends the watch. If called on the callback thread, no callback starts after this method returns. */
     @Override
     void close();
 }

@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.kube;
 
-/** Hears what a {@link Watch} sees. Calls never overlap; they must not block. */
+/** Receives the events of a {@link Watch}. Calls never overlap and must not block. */
 public interface WatchListener<T> {
 
     /** What happened to an object. */
@@ -10,15 +10,21 @@ public interface WatchListener<T> {
         DELETED
     }
 
-    /** The server took the watch: it answers, though it may have nothing to tell for minutes. Comes first, once. */
+    /**
+     * Called once, first, when the server has accepted the watch. This shows that the server is reachable, although no
+     * event may follow for minutes.
+     */
     void opened();
 
-    /** An object appeared in, changed in or left the watched set; {@code object} is its last state. */
+    /** Called when an object enters, changes in or leaves the watched set. {@code object} is its last state. */
     void event(Type type, T object);
 
     /** Nothing changed up to this resourceVersion. */
     void bookmark(String resourceVersion);
 
-    /** The watch is over without {@link Watch#close}: lost connection, or EXPIRED (list again). */
+    /**
+     * Called when the watch ends other than by {@link Watch#close}: the connection was lost, or the version is EXPIRED
+     * and the caller must relist.
+     */
     void closed(KubeException cause);
 }

@@ -1,11 +1,11 @@
 package io.jenkins.plugins.greyrelease.kube;
 
 /**
- * How a write is done.
+ * Options for a write.
  *
- * @param dryRun whether the server only says what would come of it (defaults and webhooks included)
- * @param last whether it ends what we do with the object: the fields that we wrote go back to whom they belonged, so
- *     that the next server-side apply, by Helm for one, finds no conflict with us
+ * @param dryRun whether to make a server-side dry run, which includes defaulting and admission webhooks
+ * @param last whether this is the final write to the object; ownership of the written fields then returns to their
+ *     previous managers, so that the next server-side apply (by Helm, for example) does not conflict
  */
 public record WriteOptions(boolean dryRun, boolean last) {
     public static final WriteOptions FOR_REAL = new WriteOptions(false, false);

@@ -1,5 +1,5 @@
 /**
- * The port to one Kubernetes cluster, and the rights that it takes. The simulator and the real client keep the same
- * contract.
+ * The interface to one Kubernetes cluster, and the RBAC permissions that it requires. The simulator and the real client
+ * implement the same contract.
  */
 package io.jenkins.plugins.greyrelease.kube;

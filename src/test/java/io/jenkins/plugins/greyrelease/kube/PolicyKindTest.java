@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 
 class PolicyKindTest {
 
-    /** A cycle between the two static initializers fails in one order, and can deadlock two threads. */
+    /**
+     * A cycle between the static initializers of PolicyKind and Kind would fail in one initialization order, and could
+     * deadlock two threads.
+     */
     @Test
     void initializesBeforeKind() throws Exception {
         List<URL> path = new ArrayList<>();

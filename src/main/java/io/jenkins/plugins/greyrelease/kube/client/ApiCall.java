@@ -4,13 +4,12 @@ import edu.umd.cs.findbugs.annotations.CheckForNull;
 import java.util.Map;
 
 /**
- * One call to the API.
+ * One request to the API server.
  *
- * @param doing what the call does, for messages
- * @param path with its query
- * @param contentType of the body
- * @param body null for none
- * @param headers beside those of every call
+ * @param doing describes the operation in messages
+ * @param path the path including the query
+ * @param body null if there is none
+ * @param headers headers in addition to the common ones
  */
 record ApiCall(
         String doing,
@@ -38,14 +37,13 @@ record ApiCall(
         return method.equals("GET");
     }
 
-    /** Whether it asks for the eviction of a pod. */
     boolean evicts() {
         return path.contains("/eviction");
     }
 
     /**
-     * Whether the body fits one state of the object only, since it tests a value or has the version that was read: a
-     * refusal may then mean that somebody else has changed the object.
+     * Whether the body has a precondition: a {@code test} operation or a resourceVersion. A rejection may then mean
+     * that another client has changed the object.
      */
     boolean fitsOneState() {
         return JSON_PATCH.equals(contentType)

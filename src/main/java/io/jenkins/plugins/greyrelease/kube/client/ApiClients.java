@@ -13,18 +13,19 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The HTTP clients of one session. Each has its own connections and at most {@value #MOST_CALLS} calls under way, open
- * watches included. When all are full, one more is made.
+ * The HTTP clients of one session. Each has its own connections and at most {@value #MOST_CALLS} calls in progress,
+ * including open watches. A new client is added when all are full.
  *
- * <p>An API server takes 100 streams on one HTTP/2 connection. OkHttp learns that a moment after it has connected, and
- * it counts a stream as closed before the server does. The server resets a stream beyond its limit with PROTOCOL_ERROR
- * ({@code golang.org/x/net/http2}, {@code processHeaders}). We cannot send such a write again: OkHttp reports an
- * unanswered ping in the same words, and then the write may have been carried out. So we stay below the limit.
+ * <p>An API server allows 100 streams per HTTP/2 connection. OkHttp learns that limit only shortly after connecting,
+ * and it counts a stream as closed before the server does. The server resets any excess stream with PROTOCOL_ERROR
+ * ({@code golang.org/x/net/http2}, {@code processHeaders}). Such a write cannot be retried, because OkHttp reports a
+ * ping timeout with the same message, and in that case the write may have been applied. This class therefore stays
+ * below the limit.
  *
- * <p>Thread-safe, never blocks.
+ * <p>Thread-safe and non-blocking.
  */
 final class ApiClients implements AutoCloseable {
-    /** Leaves room for streams that have ended here and not yet at the server. */
+    /** Leaves headroom for streams that have ended on the client but not yet on the server. */
     static final int MOST_CALLS = 80;
 
     private final Supplier<HttpClient> another;
@@ -34,24 +35,24 @@ final class ApiClients implements AutoCloseable {
 
     private record Client(HttpClient http, AtomicInteger calls) {}
 
-    /** @param another makes a client with connections of its own; must not block */
+    /** @param another creates a client with its own connections; must not block */
     ApiClients(Supplier<HttpClient> another) {
         this.another = another;
         this.first = another.get();
         clients.add(new Client(first, new AtomicInteger()));
     }
 
-    /** For making requests, and for WebSockets, each of which has its own connection. */
+    /** Returns the client to use for building requests and for WebSockets, which each have their own connection. */
     HttpClient first() {
         return first;
     }
 
-    /** Sends a request, and reads the whole answer. */
+    /** Sends a request and reads the whole response. */
     CompletableFuture<HttpResponse<byte[]>> send(HttpRequest request) {
         return counted(http -> http.sendAsync(request, byte[].class), whole -> CompletableFuture.completedFuture(null));
     }
 
-    /** Sends a request whose answer comes piece by piece. */
+    /** Sends a request and streams the response. */
     CompletableFuture<HttpResponse<AsyncBody>> stream(
             HttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> pieces) {
         return counted(http -> http.consumeBytes(request, pieces), begun -> begun.body()
@@ -68,7 +69,7 @@ final class ApiClients implements AutoCloseable {
         all.forEach(client -> client.http().close());
     }
 
-    /** @param end tells when an answer that has begun is over */
+    /** @param end returns a future that completes when the response body has ended */
     private <R> CompletableFuture<R> counted(
             Function<HttpClient, CompletableFuture<R>> call, Function<R, CompletableFuture<Void>> end) {
         Client client = withRoom();
@@ -83,10 +84,10 @@ final class ApiClients implements AutoCloseable {
         return answer;
     }
 
-    /** Takes the first with room, so that the connections of the others become idle and end. */
+    /** Picks the first client with spare capacity, so that the other clients' connections become idle and close. */
     private synchronized Client withRoom() {
         for (Client client : clients) {
-            // a closed client fails the call, and a new one would stay open
+            // after close(), let a closed client fail the call, because a new client would never be closed
             if (closed || client.calls().get() < MOST_CALLS) {
                 client.calls().incrementAndGet();
                 return client;

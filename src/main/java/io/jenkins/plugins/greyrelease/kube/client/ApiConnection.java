@@ -12,12 +12,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
 /**
- * The connection to one cluster: sends calls, and reads the answers. {@link ReadLimit} says how many reads are under
- * way at once. Each call is sent once. Only a call of which the server did nothing is sent again: with new credentials
- * if it was refused for the old ones, and as it is if the server refused its HTTP/2 stream. {@link NoRetryWrites}
- * prevents OkHttp's own repetitions.
+ * The connection to one cluster. It sends calls and parses the responses, and {@link ReadLimit} limits concurrent
+ * reads. A call is resent only if the server did not process it: with new credentials after a 401, or unchanged after a
+ * refused HTTP/2 stream. {@link NoRetryWrites} disables OkHttp's own retries.
  *
- * <p>Thread-safe, never blocks.
+ * <p>Thread-safe and non-blocking.
  */
 final class ApiConnection implements AutoCloseable {
     private static final int MOST_REFUSED_STREAMS = 6;
@@ -41,13 +40,13 @@ final class ApiConnection implements AutoCloseable {
         this.calls = new CallLog(cluster, scheduler);
     }
 
-    /** Converts an answer. */
+    /** Converts a response body. */
     interface Reader<R> {
         /** @throws IOException if it cannot be converted */
         R read(JsonNode answer) throws IOException;
     }
 
-    /** Converts an answer together with its headers. */
+    /** Converts a response, including its headers. */
     interface WholeReader<R> {
         /** @throws IOException if it cannot be converted */
         R read(JsonNode answer, HttpResponse<byte[]> response) throws IOException;
@@ -58,7 +57,7 @@ final class ApiConnection implements AutoCloseable {
         return sendWhole(call, (answer, response) -> reader.read(answer));
     }
 
-    /** As {@link #send}, for callers that need the headers too. */
+    /** Like {@link #send}, for callers that also need the response headers. */
     <R> CompletableFuture<R> sendWhole(ApiCall call, WholeReader<R> reader) {
         CompletableFuture<R> answer = new CompletableFuture<>();
         Sending<R> sending = new Sending<>(call, reader, answer, true, 0);
@@ -97,8 +96,8 @@ final class ApiConnection implements AutoCloseable {
     }
 
     /**
-     * @param again whether it may be sent again with other credentials
-     * @param refusedStreams how often the server refused its stream
+     * @param again whether the call may be resent with new credentials
+     * @param refusedStreams how many times the server has refused the call's stream
      */
     private record Sending<R>(
             ApiCall call, WholeReader<R> reader, CompletableFuture<R> answer, boolean again, int refusedStreams) {
@@ -127,7 +126,7 @@ final class ApiConnection implements AutoCloseable {
         try {
             response = session.clients().send(request(session, sending.call()));
         } catch (RuntimeException e) {
-            // the session has just been closed, or its address is not valid
+            // the session has just been closed, or its URL is invalid
             fail(sending, answers.failure(sending.call(), e));
             return;
         }
@@ -136,7 +135,7 @@ final class ApiConnection implements AutoCloseable {
             if (failure != null
                     && ApiErrors.isRefusedStream(failure)
                     && sending.refusedStreams() < MOST_REFUSED_STREAMS) {
-                // twice as long each time: a new connection learns the server's limit of streams a moment too late
+                // back off exponentially; a new connection learns the server's stream limit only after a short delay
                 scheduler.after(
                         AFTER_REFUSED_STREAM.multipliedBy(1L << sending.refusedStreams()),
                         () -> begin(sending.streamRefused()));
@@ -177,7 +176,7 @@ final class ApiConnection implements AutoCloseable {
         byte[] body = response.body() == null ? new byte[0] : response.body();
         if (!response.isSuccessful()) {
             KubeException refusal = answers.refusal(sending.call(), response, body);
-            // a disruption budget refuses an eviction with the same code, and says nothing about other calls
+            // a PodDisruptionBudget also rejects an eviction with 429, which does not indicate throttling
             if (refusal.reason() == KubeException.Reason.TOO_MANY_REQUESTS
                     && !sending.call().evicts()) {
                 reads.refused(refusal.retryAfter());

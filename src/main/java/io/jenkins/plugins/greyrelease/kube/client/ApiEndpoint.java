@@ -11,29 +11,26 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A {@link ClusterLogin} with the contents of all files that it names.
+ * A {@link ClusterLogin} with the contents of all files that it references.
  *
- * @param connection address, certificates and proxy
- * @param authorization value of the header, empty for none
+ * @param connection the URL, certificates and proxy
+ * @param authorization the Authorization header, if any
  */
 record ApiEndpoint(Connection connection, Optional<String> authorization) {
-    /** How long a connection may take to be made. */
+    /** The connect timeout. */
     private static final int CONNECT_MILLIS = 10_000;
-    /**
-     * Time between pings. If a ping is not answered before the next one, the connection counts as dead; over HTTP/2
-     * only.
-     */
+    /** The HTTP/2 ping interval. The connection is considered dead if a ping is not answered before the next one. */
     private static final long PING_MILLIS = 10_000;
 
     private static final String PKCS8 = "-----BEGIN PRIVATE KEY-----";
 
     /**
-     * @param server address, without a slash at the end
-     * @param authorities PEM
-     * @param certificate PEM
-     * @param key PEM
-     * @param insecure whether any certificate of the server will do
-     * @param proxy address
+     * @param server the URL without a trailing slash
+     * @param authorities the CA certificates in PEM format
+     * @param certificate the client certificate in PEM format
+     * @param key the client key in PEM format
+     * @param insecure whether to skip verification of the server certificate
+     * @param proxy the proxy URL
      */
     record Connection(
             String server,
@@ -42,7 +39,7 @@ record ApiEndpoint(Connection connection, Optional<String> authorization) {
             Optional<String> key,
             boolean insecure,
             Optional<String> proxy) {
-        /** A warning if others could read what is sent, the token too; otherwise empty. */
+        /** Returns a warning if the traffic, including the token, could be intercepted. */
         Optional<String> exposed() {
             return insecure
                     ? Optional.of("insecure-skip-tls-verify is set: others in the network can pretend to be the cluster"
@@ -63,12 +60,12 @@ record ApiEndpoint(Connection connection, Optional<String> authorization) {
                 Optional.of("Bearer " + token.strip()));
     }
 
-    /** Without the slash at its end. */
+    /** Removes a trailing slash. */
     static String trimmed(String server) {
         return server.endsWith("/") ? server.substring(0, server.length() - 1) : server;
     }
 
-    /** fabric8's configuration: without settings from the environment, and without retries. */
+    /** Builds the fabric8 configuration, without auto-configuration from the environment and without retries. */
     Config config() {
         ConfigBuilder config = new ConfigBuilder(Config.empty())
                 .withMasterUrl(connection.server())
@@ -93,7 +90,7 @@ record ApiEndpoint(Connection connection, Optional<String> authorization) {
         return Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The key's algorithm. fabric8 takes every key whose header does not name one for RSA. */
+    /** Detects the key's algorithm. fabric8 assumes RSA for any key whose PEM header does not name one. */
     private static String algorithm(String pem) {
         if (pem.contains("BEGIN EC PRIVATE KEY")) {
             return "EC";

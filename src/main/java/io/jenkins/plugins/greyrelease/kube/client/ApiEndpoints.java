@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the files that logins name. Blocks. */
+/** Resolves cluster credentials by reading the files that they reference. Blocks. */
 final class ApiEndpoints {
     private ApiEndpoints() {}
 
     /**
-     * The endpoint of a login, with the present contents of its files.
+     * Returns the endpoint for the credentials, with the current contents of their files.
      *
-     * @throws LoginException if it cannot be used
+     * @throws LoginException if the credentials are unusable
      */
     static ApiEndpoint of(ClusterLogin login) {
         if (login instanceof ClusterLogin.Token token) {

@@ -21,12 +21,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
-/** Turns refusals, broken connections and unreadable answers into {@link KubeException}s. */
+/** Converts error responses, connection failures and unparsable responses to {@link KubeException}s. */
 record ApiErrors(String cluster) {
-    /** The server's only message for a JSON Patch that it could not apply, whatever the reason. */
+    /** The generic message that the server returns for any JSON Patch that it cannot apply. */
     private static final String PATCH_REFUSED = "the server rejected our request due to an error in our request";
 
-    /** Added to a 404 without a Status: an API server sends one that names the missing object, a proxy does not. */
+    /**
+     * Appended to a 404 without a Status body. An API server sends a Status that names the missing object, but a proxy
+     * does not.
+     */
     private static final String NOT_ITS_OWN =
             " (not the API server's own answer: a proxy or load balancer in front of it may have lost it for a moment)";
 
@@ -35,9 +38,8 @@ record ApiErrors(String cluster) {
     private static final int LONGEST = 1000;
 
     /**
-     * The exception for a refused call.
+     * Creates the exception for an error response.
      *
-     * @param response its answer
      * @param body a Status, or whatever a proxy sent
      */
     KubeException refusal(ApiCall call, HttpResponse<?> response, byte[] body) {
@@ -51,13 +53,13 @@ record ApiErrors(String cluster) {
         return new KubeException(cluster, call.doing(), reason(call, code, status, message), code, message, wait);
     }
 
-    /** The exception for a refused call whose answer has no {@code Status}. */
+    /** Creates the exception for an error response that has no {@code Status} body. */
     KubeException refusal(ApiCall call, int code, String words) {
         return new KubeException(
                 cluster, call.doing(), reason(call, code, Json.createObjectNode(), words), code, words);
     }
 
-    /** The same for a login that was refused, with what to do. */
+    /** Creates the exception for rejected credentials, with a suggested remedy. */
     KubeException unauthorized(ApiCall call, ApiEndpoint endpoint, HttpResponse<?> response, byte[] body) {
         KubeException refusal = refusal(call, response, body);
         String why = expired(endpoint).orElse("the API server does not accept our credentials; get new ones");
@@ -70,8 +72,8 @@ record ApiErrors(String cluster) {
     }
 
     /**
-     * The exception for a call without an answer. A server that refuses our certificate may close the connection before
-     * we have read why.
+     * Creates the exception for a call that got no response. Checks for an expired client certificate, because a server
+     * that rejects the certificate may close the connection before the client has read the reason.
      */
     KubeException failure(ApiCall call, ApiEndpoint endpoint, Throwable failure) {
         KubeException known = failure(call, failure);
@@ -91,15 +93,16 @@ record ApiErrors(String cluster) {
     }
 
     /**
-     * Whether the server said that it did nothing of the call (RFC 9113, 8.7). It says so of calls beyond its limit of
-     * streams, and of those that come while it closes a connection. OkHttp has no public class for this.
+     * Whether the server refused the stream without processing the request (RFC 9113, 8.7). It does so for requests
+     * beyond its stream limit and for requests that arrive while it is closing the connection. OkHttp has no public
+     * exception class for this.
      */
     static boolean isRefusedStream(Throwable failure) {
         return Causes.of(failure) instanceof IOException cause
                 && "stream was reset: REFUSED_STREAM".equals(cause.getMessage());
     }
 
-    /** The exception for a call without an answer, or with an unreadable one. */
+    /** Creates the exception for a call whose response is missing or unreadable. */
     KubeException failure(ApiCall call, Throwable failure) {
         Throwable cause = Causes.of(failure);
         if (cause instanceof KubeException kube) {
@@ -129,7 +132,7 @@ record ApiErrors(String cluster) {
         return unreachable(call, quiet(String.valueOf(cause)));
     }
 
-    /** In words; the name of the class only where it says more than the message. */
+    /** Describes an I/O error. Includes the class name only if the message alone is uninformative. */
     private static String broken(IOException cause) {
         String message = quiet(cause.getMessage());
         if (message.startsWith("unexpected end of stream")) {
@@ -140,12 +143,12 @@ record ApiErrors(String cluster) {
                 : cause.getClass().getSimpleName() + ": " + message;
     }
 
-    /** Removes the password from addresses in the text, such as that of a proxy. */
+    /** Removes passwords from URLs in the text, such as a proxy URL. */
     private static String quiet(String words) {
         return words == null ? "no reason was given" : Redaction.withoutUserInfo(words);
     }
 
-    /** The exception for an answer that no API server gives to this call. */
+    /** Creates the exception for a response that cannot have come from an API server. */
     KubeException unreadable(ApiCall call, int code, IOException why) {
         // Jackson's message may quote the object
         String text = why.getClass() == IOException.class ? why.getMessage() : "it does not fit";
@@ -189,7 +192,7 @@ record ApiErrors(String cluster) {
             JsonNode tree = ObjectCodec.parsed(body);
             return tree != null && tree.path("kind").asText().equals("Status") ? tree : Json.createObjectNode();
         } catch (IOException e) {
-            // plain text, or the page of a proxy
+            // plain text, or a proxy's error page
             return Json.createObjectNode();
         }
     }
@@ -198,8 +201,8 @@ record ApiErrors(String cluster) {
         StringBuilder words = new StringBuilder(status.path("message").asText());
         for (JsonNode cause : status.path("details").path("causes")) {
             String why = cause.path("message").asText();
-            // for an eviction, only this cause names the budget that forbids it; other messages contain their causes
-            // already
+            // for an eviction, only this cause names the blocking PodDisruptionBudget; other messages already include
+            // their causes
             if (cause.path("reason").asText().equals("DisruptionBudget") && words.indexOf(why) < 0) {
                 words.append(' ').append(why);
             }

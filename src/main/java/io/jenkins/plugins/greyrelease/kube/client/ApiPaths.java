@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Builds paths and queries of the API. */
+/** Builds Kubernetes API paths and query strings. */
 final class ApiPaths {
     private static final String FIELD_MANAGER = "fieldManager=" + FieldOwners.US;
 
@@ -21,31 +21,36 @@ final class ApiPaths {
 
     private ApiPaths() {}
 
-    /** {@code /apis/apps/v1/namespaces/shop/deployments}; of all namespaces if it is null. */
+    /**
+     * Returns a collection path such as {@code /apis/apps/v1/namespaces/shop/deployments}. A null namespace means all
+     * namespaces.
+     */
     static String all(Kind<?> kind, String namespace) {
         String root = kind.group().isEmpty() ? "/api/v1" : "/apis/" + kind.apiVersion();
         boolean inside = kind.namespaced() && namespace != null;
         return root + (inside ? "/namespaces/" + encoded(namespace) : "") + "/" + kind.plural();
     }
 
-    /** {@code /apis/apps/v1/namespaces/shop/deployments/cart}. */
+    /** Returns an object path such as {@code /apis/apps/v1/namespaces/shop/deployments/cart}. */
     static String one(Kind<?> kind, String namespace, String name) {
         return all(kind, namespace == null ? "default" : namespace) + "/" + encoded(name);
     }
 
-    /** Whether every API server serves what the path names, see {@link Kind#everywhere()}. */
+    /** Whether every API server serves the kind in this path; see {@link Kind#everywhere()}. */
     static boolean everywhere(String path) {
         Matcher parts = RESOURCE.matcher(path);
         return parts.matches()
                 && Kind.everywhere(parts.group("group") == null ? "" : parts.group("group"), parts.group("plural"));
     }
 
-    /** The query of every write. A dry run makes the server refuse unknown fields instead of dropping them. */
+    /**
+     * Returns the query string for a write. A dry run makes the server reject unknown fields instead of dropping them.
+     */
     static String write(WriteOptions options) {
         return "?" + FIELD_MANAGER + (options.dryRun() ? "&dryRun=All&fieldValidation=Strict" : "");
     }
 
-    /** {@code labelSelector=…}; empty without a selector. */
+    /** Returns the {@code labelSelector=…} parameter, or an empty string if there is no selector. */
     static String selected(LabelSelector selector) {
         String text = selector == null ? "" : text(selector);
         return text.isEmpty() ? "" : "labelSelector=" + encoded(text);

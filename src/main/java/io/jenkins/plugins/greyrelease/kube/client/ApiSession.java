@@ -3,18 +3,18 @@ package io.jenkins.plugins.greyrelease.kube.client;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 
 /**
- * The connections to one cluster with one login.
+ * The connections to one cluster with one set of credentials.
  *
- * @param streams cancels answers that are still being read
+ * @param streams cancels responses that are still being read
  */
 record ApiSession(ApiEndpoint endpoint, ApiClients clients, OpenStreams streams) {
 
-    /** The same connections for another token. */
+    /** Returns a session that uses the same connections with a rotated token. */
     ApiSession as(ApiEndpoint rotated) {
         return new ApiSession(rotated, clients, streams);
     }
 
-    /** A request to a path of the API, with our login. */
+    /** Starts an authenticated request to an API path. */
     HttpRequest.Builder request(String path) {
         HttpRequest.Builder request = clients.first()
                 .newHttpRequestBuilder()

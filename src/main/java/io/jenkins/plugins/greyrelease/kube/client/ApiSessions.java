@@ -10,10 +10,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Keeps the session of one cluster: opens it for the first call, and again when the login has changed. Reads the login
- * again every half minute while there are calls, and when the server refuses it.
+ * Manages the session for one cluster. It opens the session on the first call, and reopens it when the credentials
+ * change. The credentials are reread every 30 seconds while calls are being made, and whenever the server rejects them.
  *
- * <p>Thread-safe, never blocks the caller.
+ * <p>Thread-safe and non-blocking.
  */
 final class ApiSessions implements AutoCloseable {
     private static final Duration REVIEW = Duration.ofSeconds(30);
@@ -28,8 +28,8 @@ final class ApiSessions implements AutoCloseable {
     private boolean closed;
 
     /**
-     * @param login may block; the message of its exception says why there is no login
-     * @param blocking runs what blocks
+     * @param login supplies the credentials; may block, and throws an exception with the reason if there are none
+     * @param blocking runs the blocking work
      */
     ApiSessions(String cluster, Supplier<ClusterLogin> login, Scheduler scheduler, Executor blocking) {
         this.cluster = cluster;
@@ -38,7 +38,7 @@ final class ApiSessions implements AutoCloseable {
         this.blocking = blocking;
     }
 
-    /** The session; fails with a {@link KubeException} if the login cannot be used. */
+    /** Returns the session. Fails with a {@link KubeException} if the credentials are unusable. */
     synchronized CompletableFuture<ApiSession> get() {
         if (current == null) {
             return review();
@@ -50,8 +50,8 @@ final class ApiSessions implements AutoCloseable {
     }
 
     /**
-     * Called when the server refused this session's login. Returns a new session, or the same one if the login has not
-     * changed.
+     * Called when the server has rejected this session's credentials. Returns a new session, or the same one if the
+     * credentials have not changed.
      */
     synchronized CompletableFuture<ApiSession> refused(ApiSession session) {
         return session == current ? review() : get();
@@ -97,7 +97,7 @@ final class ApiSessions implements AutoCloseable {
         } catch (IllegalStateException e) {
             problem = problem(e.getMessage());
         } catch (RuntimeException e) {
-            // for example a certificate that cannot be used; the exception's message may quote it
+            // for example an unusable certificate; omit the exception's message because it may quote the certificate
             problem = problem("the login cannot be used (" + e.getClass().getSimpleName() + ")");
         }
         ApiSession end = settle(before, after);
@@ -121,7 +121,7 @@ final class ApiSessions implements AutoCloseable {
         return ApiTransport.open(cluster, endpoint);
     }
 
-    /** Stores the new session, or none. Returns the session to close. */
+    /** Stores the new session, which may be null. Returns the session that must be closed, if any. */
     private synchronized @CheckForNull ApiSession settle(ApiSession before, ApiSession after) {
         review = null;
         reviewedAt = scheduler.elapsed();

@@ -12,12 +12,12 @@ import okhttp3.Dispatcher;
 import okhttp3.OkHttpClient;
 
 /**
- * fabric8's HTTP client on OkHttp, which is what Jenkins ships. Named directly: fabric8 would look for a transport with
- * the class loader of the current thread.
+ * Creates fabric8's HTTP client on OkHttp, which Jenkins ships. The factory is referenced directly, because fabric8
+ * would otherwise look up a transport with the thread's context class loader.
  *
- * <p>Threads: OkHttp reads each answer and each open watch on a thread of its own. They are daemons, named after the
- * cluster (by OkHttp after the server while it reads), and end a minute after their last use, or when the client is
- * closed.
+ * <p>OkHttp reads each response and each open watch on its own daemon thread. The threads are named after the cluster,
+ * although OkHttp renames them after the server while they read. They end one minute after their last use, or when the
+ * client is closed.
  */
 final class ApiTransport extends OkHttpClientFactory {
     private static final String LOGGING = "HttpLogging";
@@ -29,12 +29,12 @@ final class ApiTransport extends OkHttpClientFactory {
         this.cluster = cluster;
     }
 
-    /** Connections to an endpoint; reads the certificates, so it blocks. */
+    /** Opens a session to an endpoint. Blocks, because it reads the certificates. */
     static ApiSession open(String cluster, ApiEndpoint endpoint) {
         ApiTransport transport = new ApiTransport(cluster);
         HttpClient.Builder builder = transport.newBuilder(endpoint.config());
         builder.addOrReplaceInterceptor(TokenRefreshInterceptor.NAME, null);
-        // at a fine log level it would log whole requests, with the token
+        // at a fine log level, this interceptor would log whole requests including the token
         builder.addOrReplaceInterceptor(LOGGING, null);
         return new ApiSession(endpoint, new ApiClients(builder::build), transport.streams);
     }
@@ -54,7 +54,10 @@ final class ApiTransport extends OkHttpClientFactory {
         builder.connectionPool(new ConnectionPool());
     }
 
-    /** No limit of parallel calls: open watches would use up any limit. {@link ReadLimit} limits reads. */
+    /**
+     * Removes the limit on concurrent calls, because open watches would exhaust any limit. {@link ReadLimit} limits
+     * reads instead.
+     */
     @Override
     protected Dispatcher initDispatcher() {
         AtomicInteger started = new AtomicInteger();

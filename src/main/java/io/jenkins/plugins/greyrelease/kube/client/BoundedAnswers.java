@@ -11,16 +11,16 @@ import okio.ForwardingSource;
 import okio.Okio;
 
 /**
- * Cancels answers that are longer than any API server's, because answers are read into memory. Counts uncompressed
- * bytes. Does not limit watches and logs, see {@link LineStream}.
+ * Cancels responses that are larger than any API server would send, because responses are read into memory. It counts
+ * uncompressed bytes. Watches and logs are not limited here; see {@link LineStream}.
  *
- * @param most bytes of an answer
+ * @param most the maximum response size in bytes
  */
 record BoundedAnswers(long most) implements Interceptor {
-    /** Twice what 5,000 pods of 25 KB take, all in one list. */
+    /** Twice the size of a single list of 5,000 pods of 25 KB each. */
     static final long MOST = 256L << 20;
 
-    /** The answer is too long to hold in memory. */
+    /** Thrown if a response is too large to hold in memory. */
     static final class TooLongException extends IOException {
         private static final long serialVersionUID = 1L;
 

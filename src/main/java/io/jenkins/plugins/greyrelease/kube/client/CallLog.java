@@ -12,9 +12,9 @@ record CallLog(String cluster, Scheduler scheduler) {
     private static final Duration SLOW = Duration.ofSeconds(3);
 
     /**
-     * To be called when a call is sent.
+     * Call this when a request is sent.
      *
-     * @return to be called with the status of the answer, or 0 if there was none
+     * @return a callback to invoke with the response status, or with 0 if there was no response
      */
     IntConsumer sent(ApiCall call) {
         Duration at = scheduler.elapsed();

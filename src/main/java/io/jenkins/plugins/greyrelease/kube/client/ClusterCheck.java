@@ -18,13 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * The result of a connection test: whether a cluster can be used. The test changes nothing there.
+ * The result of a connection test, which checks whether a cluster is usable without changing anything in it.
  *
- * @param server its version and its clock
- * @param user our user name there; empty if the server does not say
- * @param namespaces that were checked; none: all of them at once
- * @param lacks what is missing of each role, in order; empty if nothing is
- * @param problems what else prevents releases, in words
+ * @param server the server's version and clock
+ * @param user the authenticated username; empty if the server does not report it
+ * @param namespaces the checked namespaces; empty for a cluster-wide check
+ * @param lacks the missing permissions of each role, in order
+ * @param problems messages about anything else that prevents releases
  */
 public record ClusterCheck(
         ServerFacts server,
@@ -39,13 +39,13 @@ public record ClusterCheck(
         problems = List.copyOf(problems);
     }
 
-    /** What is missing of a role. */
+    /** The missing permissions of one role. */
     public record RoleLacks(Role role, List<Right.Lack> lacks) {
         public RoleLacks {
             lacks = List.copyOf(lacks);
         }
 
-        /** What would help: the file to apply. */
+        /** Returns instructions for granting the role. */
         public String remedy() {
             return "apply examples/rbac/" + role.file() + " and bind ClusterRole " + role.name();
         }
@@ -54,12 +54,12 @@ public record ClusterCheck(
     /**
      * Tests a cluster.
      *
-     * @param client contains the cluster; stays open
-     * @param cluster its name
-     * @param namespaces to check; none: all of them at once
-     * @param roles to check
-     * @return fails with a {@link KubeException} if the cluster does not answer or refuses the login; at the latest
-     *     when its calls time out
+     * @param client the fleet that contains the cluster; it is not closed
+     * @param cluster the cluster's name
+     * @param namespaces the namespaces to check; empty for a cluster-wide check
+     * @param roles the roles to check
+     * @return fails with a {@link KubeException} if the cluster is unreachable or rejects the credentials, at the
+     *     latest when its calls time out
      */
     public static CompletableFuture<ClusterCheck> of(
             KubernetesFleet client, String cluster, List<String> namespaces, List<Role> roles, Scheduler scheduler) {
@@ -76,7 +76,7 @@ public record ClusterCheck(
         });
     }
 
-    /** Whether to test a watch: without the right to it, the missing right is reported already. */
+    /** Whether to test a watch. If permissions on Deployments are missing, that is already reported. */
     private static boolean canWatch(List<RoleLacks> lacks) {
         return lacks.stream()
                 .flatMap(each -> each.lacks().stream())
@@ -89,12 +89,12 @@ public record ClusterCheck(
         return new ClusterCheck(server, user, namespaces, lacks, all);
     }
 
-    /** Whether nothing prevents what the roles are for. */
+    /** Whether the test found no problem and no missing permission. */
     public boolean good() {
         return problems.isEmpty() && lacks.isEmpty();
     }
 
-    /** Remarks that prevent nothing. */
+    /** Returns warnings that do not block releases. */
     public List<String> remarks() {
         List<String> remarks = new ArrayList<>(
                 server.problem().isEmpty() ? server.remark().stream().toList() : List.of());
@@ -117,7 +117,7 @@ public record ClusterCheck(
                     Throwable cause = Causes.of(failure);
                     if (cause instanceof KubeException kube
                             && (kube.reason() == Reason.NOT_FOUND || kube.reason() == Reason.FORBIDDEN)) {
-                        // an older server, or one that does not say
+                        // the server is too old for SelfSubjectReview, or forbids it
                         return Optional.empty();
                     }
                     throw new CompletionException(cause);

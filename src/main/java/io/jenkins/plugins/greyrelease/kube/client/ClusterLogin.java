@@ -4,18 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The address of a cluster and the credentials for it. Immutable; equal values are the same login.
- * {@link Object#toString} contains no secret.
- */
+/** A cluster's URL and credentials. Immutable, with value equality. {@link Object#toString} contains no secret. */
 public sealed interface ClusterLogin {
 
     /**
      * A bearer token.
      *
-     * @param server address of the API server, such as {@code https://gd9-a.example:6443}
-     * @param caCertificate PEM text of the authorities to trust beside those of the Java runtime
-     * @param token the token itself
+     * @param server the API server's URL, such as {@code https://gd9-a.example:6443}
+     * @param caCertificate PEM-encoded CA certificates to trust in addition to those of the Java runtime
      */
     record Token(String server, Optional<String> caCertificate, String token) implements ClusterLogin {
         @Override
@@ -41,11 +37,11 @@ public sealed interface ClusterLogin {
     }
 
     /**
-     * A kubeconfig from somewhere else, such as a credential. It must contain everything itself and may not name files
-     * of this machine, since its author may not be allowed to read them.
+     * A kubeconfig from an external source, such as a Jenkins credential. It must be self-contained and may not
+     * reference local files, because its author may not be allowed to read them.
      *
-     * @param text its YAML
-     * @param context the context to use; never another one
+     * @param text the YAML content
+     * @param context the context to use; there is no fallback to another context
      */
     record Kubeconfig(String text, String context) implements ClusterLogin {
         @Override
@@ -55,17 +51,17 @@ public sealed interface ClusterLogin {
     }
 
     /**
-     * A kubeconfig of this machine. It may name files beside it.
+     * A local kubeconfig, which may reference other local files.
      *
-     * @param files that count as one, see {@link Kubeconfigs}
-     * @param context the context to use; never another one
+     * @param files the files to merge; see {@link Kubeconfigs}
+     * @param context the context to use; there is no fallback to another context
      */
     record KubeconfigFile(List<Path> files, String context) implements ClusterLogin {
         public KubeconfigFile {
             files = List.copyOf(files);
         }
 
-        /** A kubeconfig that is one file. */
+        /** Creates a kubeconfig from a single file. */
         public KubeconfigFile(Path file, String context) {
             this(List.of(file), context);
         }
@@ -77,18 +73,18 @@ public sealed interface ClusterLogin {
     }
 
     /**
-     * The service account of the pod that this process runs in. Its token rotates, so it is read again regularly.
+     * The service account of the pod that this process runs in. Its token rotates, so it is reread regularly.
      *
      * @param server as in {@link Token}
-     * @param folder holds {@code token} and {@code ca.crt}
+     * @param folder the directory with {@code token} and {@code ca.crt}
      */
     record ServiceAccount(String server, Path folder) implements ClusterLogin {
         private static final Path MOUNTED = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
         /**
-         * The service account that Kubernetes mounts into every pod.
+         * Returns the service account that Kubernetes mounts into every pod.
          *
-         * @throws IllegalStateException where this process does not run in a pod
+         * @throws IllegalStateException if this process does not run in a pod
          */
         public static ServiceAccount mounted() {
             String host = System.getenv("KUBERNETES_SERVICE_HOST");

@@ -20,11 +20,11 @@ import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
 /**
- * A command in a container, over a WebSocket: the first byte of each message names its channel. The last channel tells
- * the end as a {@code Status}. Servers before 1.30 speak the older protocol, which is the same where nothing is sent to
- * the command.
+ * Executes a command in a container over a WebSocket. The first byte of each message identifies its channel, and the
+ * last channel carries the exit {@code Status}. Servers before 1.30 use the older protocol version, which is identical
+ * as long as stdin is not used.
  *
- * <p>Threads: messages come one at a time, on the transport's threads.
+ * <p>Messages arrive one at a time, on the transport's threads.
  */
 final class CommandStream implements WebSocket.Listener {
     private static final String PROTOCOLS = "v5.channel.k8s.io, v4.channel.k8s.io";
@@ -79,7 +79,7 @@ final class CommandStream implements WebSocket.Listener {
         return result;
     }
 
-    /** @param again whether to try once more with other credentials */
+    /** @param again whether to retry once with new credentials */
     private void open(ApiSession session, boolean again) {
         IntConsumer ended = line.calls().sent(call);
         try {
@@ -102,7 +102,7 @@ final class CommandStream implements WebSocket.Listener {
                 }
             });
         } catch (RuntimeException e) {
-            // the session has just been closed, or its address is not valid
+            // the session has just been closed, or its URL is invalid
             end(line.answers().failure(call, e));
         }
     }
@@ -125,7 +125,10 @@ final class CommandStream implements WebSocket.Listener {
                 : Optional.empty();
     }
 
-    /** The transport keeps the code of a refused WebSocket, and not the server's words. */
+    /**
+     * Derives a message from the status code, because the transport discards the body of a rejected WebSocket
+     * handshake.
+     */
     private KubeException refused(int code) {
         String words =
                 switch (code) {

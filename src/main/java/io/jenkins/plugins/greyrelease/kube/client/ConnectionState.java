@@ -5,8 +5,8 @@ import io.jenkins.plugins.greyrelease.runtime.AdminLog;
 import java.util.logging.Level;
 
 /**
- * Whether a cluster answers and accepts the login, from the results of the last calls and watches. Logs each change for
- * administrators.
+ * Tracks whether a cluster is reachable and accepts the credentials, based on the latest calls and watches. Logs each
+ * change for administrators.
  *
  * <p>Thread-safe.
  */
@@ -14,7 +14,7 @@ final class ConnectionState {
     private static final AdminLog LOG = new AdminLog(ConnectionState.class);
     private static final int UNAUTHORIZED = 401;
 
-    /** What was logged last. */
+    /** The most recently logged state. */
     private enum Logged {
         WELL,
         UNKNOWN_LOGIN,
@@ -33,7 +33,10 @@ final class ConnectionState {
         log(Logged.WELL, "cluster " + cluster + " answers again");
     }
 
-    /** Called with each failed call. A refusal counts as an answer; a login that cannot be used does not. */
+    /**
+     * Called for each failed call. An error response shows that the cluster is reachable, but unusable credentials do
+     * not.
+     */
     void failed(KubeException cause) {
         if (cause.status() == UNAUTHORIZED) {
             log(Logged.UNKNOWN_LOGIN, cause.getMessage() + "; it refuses the credentials that are configured for it");
@@ -44,7 +47,7 @@ final class ConnectionState {
         }
     }
 
-    /** Logs nothing from now on: calls fail when their connection is closed. */
+    /** Stops logging, because calls are expected to fail once their connection is closed. */
     synchronized void close() {
         closed = true;
     }

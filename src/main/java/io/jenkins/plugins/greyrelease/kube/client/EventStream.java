@@ -8,12 +8,12 @@ import io.jenkins.plugins.greyrelease.kube.WatchListener;
 import java.io.IOException;
 import java.time.Duration;
 
-/** One watch over HTTP: a line of JSON for each event. */
+/** One watch over HTTP, which delivers each event as a line of JSON. */
 final class EventStream<T extends HasMetadata> extends LineStream {
     private final Kind<T> kind;
     private final WatchListener<T> listener;
 
-    /** @param length for how long the server was asked to keep it open */
+    /** @param length the watch timeout requested from the server */
     EventStream(ApiConnection line, ApiCall call, Duration length, Kind<T> kind, WatchListener<T> listener) {
         super(line, call, length);
         this.kind = kind;

@@ -10,11 +10,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether a failure comes from a certificate whose time is over. */
+/** Detects failures caused by an expired or rejected certificate. */
 final class ExpiredCertificate {
     private ExpiredCertificate() {}
 
-    /** What to say about a client certificate that the server refuses; empty if it is still valid. */
+    /** Returns an error message if the client certificate has expired, otherwise empty. */
     static Optional<String> ours(String pem) {
         try {
             X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
@@ -27,12 +27,12 @@ final class ExpiredCertificate {
                         + certificate.getNotAfter().toInstant() + "; get a new one");
             }
         } catch (CertificateException e) {
-            // one that cannot be read, or is not valid yet, is another story
+            // a certificate that is unreadable or not yet valid has not expired
             return Optional.empty();
         }
     }
 
-    /** Whether one side did not accept the certificate of the other, for whatever reason. */
+    /** Whether either side rejected the other's certificate, for any reason. */
     static boolean isRefused(Throwable failure) {
         String alert = String.valueOf(failure.getMessage());
         if (alert.contains("fatal alert") && (alert.contains("certificate") || alert.contains("unknown_ca"))) {
@@ -42,7 +42,7 @@ final class ExpiredCertificate {
                 .anyMatch(CertificateException.class::isInstance);
     }
 
-    /** What to say about a connection that was not made; empty if that has another reason. */
+    /** Returns an error message if an expired certificate caused the connection failure, otherwise empty. */
     static Optional<String> in(Throwable failure) {
         if (String.valueOf(failure.getMessage()).contains("certificate_expired")) {
             return Optional.of("the API server says that our client certificate has expired; get a new one");

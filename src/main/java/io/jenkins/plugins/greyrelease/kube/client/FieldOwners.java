@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Who owns which field of an object ({@code metadata.managedFields}). A write makes its sender the owner of what it
- * changes, and the next server-side apply by somebody else is refused there. So we give up our fields when the release
- * is done.
+ * Edits an object's field ownership ({@code metadata.managedFields}). A write makes its sender the owner of the changed
+ * fields, so another client's next server-side apply conflicts on them. This plugin therefore gives up its fields when
+ * the release is done.
  *
- * <p>A field in an item of a list, such as a container's image, goes to the manager that owns the item: it created the
- * whole item, so the field was its own. Other fields, and those of an item with several owners, get no owner: the next
- * manager that applies them owns them.
+ * <p>A field in a list item, such as a container's image, goes to the manager that owns the item. That manager created
+ * the whole item, so it owned the field before. Other fields, and fields in an item with several owners, are left
+ * unowned until the next manager applies them.
  */
 final class FieldOwners {
     /** The field manager of our writes. */
@@ -28,10 +28,10 @@ final class FieldOwners {
     private FieldOwners() {}
 
     /**
-     * {@code managedFields} without our fields.
+     * Returns {@code managedFields} without this plugin's entries.
      *
-     * @param object as the server sent it
-     * @return empty if we own nothing
+     * @param object the object as the server sent it
+     * @return empty if this plugin owns no field
      */
     static Optional<ArrayNode> givenUp(JsonNode object) {
         List<ObjectNode> others = new ArrayList<>();
@@ -51,17 +51,17 @@ final class FieldOwners {
         ours.forEach(fields -> give(fields, sets, false));
         ArrayNode entries = JsonNodeFactory.instance.arrayNode().addAll(others);
         if (entries.isEmpty()) {
-            // an empty list would change nothing; one empty entry means that nobody owns anything
+            // the server ignores an empty list; a single empty entry clears all ownership
             entries.addObject();
         }
         return Optional.of(entries);
     }
 
     /**
-     * Walks through our fields and those of the other managers in parallel, and gives ours away.
+     * Walks our field set in parallel with those of the other managers, and transfers our fields to them.
      *
-     * @param theirs the sets of the other managers that have this place
-     * @param item whether that place is in an item of a list
+     * @param theirs the other managers' field sets that contain the current path
+     * @param item whether the current path is inside a list item
      */
     private static void give(JsonNode ours, List<JsonNode> theirs, boolean item) {
         for (Map.Entry<String, JsonNode> field : ours.properties()) {

@@ -7,12 +7,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 
 /**
- * The difference between the object that was read and the wanted one, as a JSON Patch (RFC 6902). Both come from the
- * same models. So fields that the models do not know, or write differently, are not in the patch and stay as the server
- * has them.
+ * Computes the JSON Patch (RFC 6902) from an observed object to the desired one. Both are serialized from the same
+ * model classes. Fields that the models lack or serialize differently are therefore not in the patch, and stay
+ * unchanged on the server.
  *
- * <p>Worked example: seen {@code {"a":1,"b":[1,2]}}, wanted {@code {"b":[1,3],"c":4}} gives {@code remove /a}, {@code
- * replace /b/1 3}, {@code add /c 4}.
+ * <p>Example: from {@code {"a":1,"b":[1,2]}} to {@code {"b":[1,3],"c":4}}, the patch is {@code remove /a},
+ * {@code replace /b/1 3}, {@code add /c 4}.
  */
 final class JsonDifference {
     private final ArrayNode operations = JsonNodeFactory.instance.arrayNode();
@@ -20,15 +20,15 @@ final class JsonDifference {
     private JsonDifference() {}
 
     /**
-     * The patch. The server refuses it as a CONFLICT if the object has changed since.
+     * Returns the patch. The server rejects it with CONFLICT if the object has changed since it was read.
      *
-     * @param seen with the {@code metadata.resourceVersion} that guards the patch; without one it is not guarded
+     * @param seen the observed object; its {@code metadata.resourceVersion}, if present, becomes a precondition
      */
     static String patch(JsonNode seen, JsonNode wanted) {
         JsonDifference difference = new JsonDifference();
         JsonNode version = seen.path("metadata").path("resourceVersion");
         if (version.isTextual()) {
-            // Not a test: the server answers one that fails with 422, as it does for a wrong object.
+            // Use "replace" instead of "test", because a failed test returns 422, the same as an invalid object.
             difference.operation("replace", "/metadata/resourceVersion").set("value", version);
         }
         difference.compare("", seen, wanted);
@@ -70,7 +70,7 @@ final class JsonDifference {
         return operations.addObject().put("op", op).put("path", path);
     }
 
-    /** RFC 6901. */
+    /** Escapes a JSON Pointer segment (RFC 6901). */
     private static String escaped(String name) {
         return name.replace("~", "~0").replace("/", "~1");
     }

@@ -7,11 +7,11 @@ import okhttp3.Response;
 import okhttp3.ResponseBody;
 
 /**
- * Keeps OkHttp from following the redirects of pods: where one leads to is the answer. Those of API servers are
- * followed.
+ * Prevents OkHttp from following redirects that come from pods, because the caller needs the redirect's location.
+ * Redirects from API servers are still followed.
  */
 final class KeptRedirects implements Interceptor {
-    /** The part of a path behind which a pod answers, not the API server. */
+    /** The path segment that marks a request as proxied to a pod. */
     static final String PROXY = "/proxy/";
 
     @Override

@@ -24,11 +24,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * One file of a kubeconfig, by the rules of kubectl: lists may be missing or null, and names must be unique.
+ * One kubeconfig file, parsed by kubectl's rules: lists may be missing or null, and names must be unique.
  *
- * @param name for messages
- * @param file its path, if it may name other files of this machine
- * @param contexts by name, in order, as the other two
+ * @param name identifies the file in messages
+ * @param file the file's path; present only if it may reference other local files
+ * @param contexts by name and in file order, as are the clusters and users
  */
 record KubeconfigPart(
         String name,
@@ -43,14 +43,17 @@ record KubeconfigPart(
             .addModule(LazyFields.module())
             .build();
 
-    /** Notes of other programs, such as minikube. To read them, fabric8 would load every class of its models. */
+    /**
+     * Ignores the extensions that other programs such as minikube add. To read them, fabric8 would load all of its
+     * model classes.
+     */
     @JsonIgnoreProperties("extension")
     private interface WithoutContent {}
 
     /**
-     * Reads a file.
+     * Parses a file.
      *
-     * @throws LoginException with every problem and its line, without quoting the file
+     * @throws LoginException listing every problem and its line, without quoting the file
      */
     static KubeconfigPart of(String name, String text, Optional<Path> file) {
         List<String> problems = new ArrayList<>();
@@ -77,13 +80,13 @@ record KubeconfigPart(
                 }
             }
         } catch (YamlException e) {
-            // the reader's message may quote the file, and that may be a secret
+            // omit the parser's message, because it may quote a secret from the file
             problems.add("line " + e.line() + ", column " + e.column() + ": not YAML");
         }
         throw new LoginException(name + " is no kubeconfig: " + String.join("; ", problems));
     }
 
-    /** Turns lists of named things into maps. */
+    /** Converts lists of named entries to maps. */
     private record Entries(Optional<YamlNode> root, List<String> problems) {
 
         <E, T> Map<String, T> byName(
@@ -120,7 +123,7 @@ record KubeconfigPart(
         }
     }
 
-    /** As kubectl: ignores unknown fields, and of duplicate fields the last counts. Quotes no value. */
+    /** Like kubectl, ignores unknown fields and uses the last of duplicate fields. Never quotes a value. */
     private record Faults(List<String> problems) implements ModelReader.Findings {
         @Override
         public void wrong(YamlNode at, String path, String problem) {

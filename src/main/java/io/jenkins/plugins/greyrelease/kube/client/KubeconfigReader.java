@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Reads one context of a kubeconfig. fabric8 could do that too, but takes the current context if the wanted one is
- * missing: the release would go to another cluster.
+ * Reads one context of a kubeconfig. fabric8's reader is not used because it falls back to the current context if the
+ * requested one is missing, which would send the release to the wrong cluster.
  */
 final class KubeconfigReader {
     private static final Pattern ADDRESS = Pattern.compile("https?://[A-Za-z0-9._:\\[\\]%-]+(/[^\\s?#]*)?");
@@ -26,8 +26,8 @@ final class KubeconfigReader {
     private final List<KubeconfigPart> parts;
 
     /**
-     * @param name of all parts together, for messages
-     * @param parts in order; if several define the same name, the first definition counts, as in kubectl
+     * @param name identifies the merged kubeconfig in messages
+     * @param parts in order; if several define the same name, the first wins, as in kubectl
      */
     KubeconfigReader(String name, List<KubeconfigPart> parts) {
         this.name = name;
@@ -56,7 +56,7 @@ final class KubeconfigReader {
         return new ApiEndpoint(connection, authorization(user));
     }
 
-    /** The address. The error message for an invalid one does not quote it: it may contain a password. */
+    /** Returns the server URL. The error for an invalid URL does not quote it, because it may contain a password. */
     private static String server(Entry<Cluster> cluster) {
         String server =
                 text(cluster.value().getServer()).orElseThrow(() -> cluster.wrong("cluster", "has no server address"));
@@ -114,7 +114,7 @@ final class KubeconfigReader {
         return Optional.ofNullable(value).filter(Predicate.not(String::isBlank));
     }
 
-    /** An entry and the file that it comes from; files that it names are relative to that file. */
+    /** An entry and the file that defines it. Paths in the entry are relative to that file. */
     private record Entry<T>(KubeconfigPart part, T value) {
 
         String named(String what, Function<T, String> name) {

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The kubeconfig files of a person, as {@code kubectl} finds and merges them: several files count as one. If a context,
- * cluster or user is defined twice, the first definition counts.
+ * A user's kubeconfig files, located and merged as {@code kubectl} does. If a context, cluster or user is defined
+ * twice, the first definition wins.
  *
- * <p>Immutable. Every call reads the files again, which blocks.
+ * <p>Immutable. Every call rereads the files and therefore blocks.
  *
- * @param files in order; missing ones count as empty
+ * @param files in order; missing files are treated as empty
  */
 public record Kubeconfigs(List<Path> files) {
 
@@ -24,10 +24,9 @@ public record Kubeconfigs(List<Path> files) {
     }
 
     /**
-     * The files of {@code KUBECONFIG}, or {@code ~/.kube/config} if that is not set.
+     * Uses the files in {@code KUBECONFIG}, or {@code ~/.kube/config} if it is not set.
      *
-     * @param environment of the process
-     * @param home the person's folder
+     * @param home the user's home directory
      */
     public static Kubeconfigs of(Map<String, String> environment, Path home) {
         String named = environment.getOrDefault("KUBECONFIG", "");
@@ -44,18 +43,18 @@ public record Kubeconfigs(List<Path> files) {
     }
 
     /**
-     * How to sign in with a context.
+     * Returns the credentials for a context.
      *
-     * @param context its name; no other one is ever used
-     * @throws IllegalStateException if it is not there or cannot be used; the message holds no secret
+     * @param context the context's name; there is no fallback to another context
+     * @throws IllegalStateException if the context is missing or unusable; the message contains no secret
      */
     public ClusterLogin.KubeconfigFile login(String context) {
-        // reports what is wrong with the context now, before anything has begun
+        // validate the context now, before any work starts
         endpoint(context);
         return new ClusterLogin.KubeconfigFile(files, context);
     }
 
-    /** Address and credentials of a context, from the present files. */
+    /** Returns a context's URL and credentials from the current file contents. */
     ApiEndpoint endpoint(String context) {
         return reader().endpoint(context);
     }
@@ -72,7 +71,6 @@ public record Kubeconfigs(List<Path> files) {
         return new KubeconfigReader(toString(), parts);
     }
 
-    /** The files' names. */
     @Override
     public String toString() {
         return files.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));

@@ -28,9 +28,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
-/** The API of a real cluster. Connects with the first call. */
+/** The client for a real cluster. It connects on the first call. */
 final class KubernetesCluster implements Cluster, AutoCloseable {
-    /** The shortest length of a watch. Others are a little longer, so that they do not all end at once. */
+    /** The minimum watch timeout. Each watch adds an offset, so that they do not all end at once. */
     private static final int SHORTEST_WATCH_SECONDS = 240;
 
     private static final int SPREAD_SECONDS = 120;
@@ -129,7 +129,7 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
         ObjectChanges changes = new ObjectChanges(line);
         changes.send(kind, patch, options).whenComplete((changed, failure) -> {
             if (failure instanceof KubeException refusal && refusal.reason() == KubeException.Reason.FORBIDDEN) {
-                // roles from older versions of this program allow "update" but not "patch"
+                // roles from older versions of this plugin allow "update" but not "patch"
                 Futures.pass(
                         changes.send(kind, ApiCall.of(doing, "PUT", path, ObjectCodec.text(wanted)), options), result);
             } else {
@@ -262,7 +262,7 @@ final class KubernetesCluster implements Cluster, AutoCloseable {
         return body;
     }
 
-    /** {@code update deployment/cart in shop}. */
+    /** Describes an operation, such as {@code update deployment/cart in shop}. */
     private static String doing(String verb, Kind<?> kind, String namespace, String name) {
         String target = name == null ? kind.plural() : kind.named(name);
         return verb + " " + target + (kind.namespaced() && namespace != null ? " in " + namespace : "");

@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The clusters of a fleet, each opened by the first call to it.
+ * The clients for a fleet's clusters. Each connects on its first call.
  *
- * <p>Thread-safe. Logins are read on a few threads of this class's own, so they may block; those threads end half a
- * minute after their last use.
+ * <p>Thread-safe. Credentials are read on a small dedicated thread pool, so reading them may block. Its threads end 30
+ * seconds after their last use.
  */
 public final class KubernetesFleet implements AutoCloseable {
-    /** Threads that read logins: one may hang without delaying the other clusters. */
+    /** The number of threads that read credentials, so that one can hang without delaying the other clusters. */
     private static final int LOGINS = 4;
 
     private final List<KubernetesCluster> clusters = new ArrayList<>();
@@ -28,17 +28,17 @@ public final class KubernetesFleet implements AutoCloseable {
     private final Fleet fleet;
 
     /**
-     * Does not connect yet.
+     * Creates the clients without connecting.
      *
-     * @param logins supplies the present login of a cluster; called every half minute while there are calls, and when a
-     *     server refuses the login; may block; may throw an {@link IllegalStateException} whose message, without
-     *     secrets, says why there is none
+     * @param logins supplies a cluster's current credentials. It is called every 30 seconds while calls are being made,
+     *     and when a server rejects the credentials. It may block, and may throw an {@link IllegalStateException} whose
+     *     message gives the reason and contains no secrets.
      */
     public KubernetesFleet(FleetSpec spec, Function<ClusterSpec, ClusterLogin> logins, Scheduler scheduler) {
         this(spec, logins, scheduler, ApiTimeouts.USUAL);
     }
 
-    /** @param patience how long an answer may take */
+    /** @param patience the response timeouts */
     public KubernetesFleet(
             FleetSpec spec, Function<ClusterSpec, ClusterLogin> logins, Scheduler scheduler, ApiTimeouts patience) {
         blocking = new ThreadPoolExecutor(LOGINS, LOGINS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
@@ -59,16 +59,15 @@ public final class KubernetesFleet implements AutoCloseable {
         fleet = new Fleet(members, spec.builds());
     }
 
-    /** The fleet for releases. */
     public Fleet fleet() {
         return fleet;
     }
 
     /**
-     * The version and clock of a cluster's API server.
+     * Returns the version and clock of a cluster's API server.
      *
-     * @param cluster a name of the fleet
-     * @return fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}
+     * @param cluster the cluster's name in the fleet
+     * @return may fail with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}
      */
     public CompletableFuture<ServerFacts> about(String cluster) {
         return clusters.stream()
@@ -78,7 +77,7 @@ public final class KubernetesFleet implements AutoCloseable {
                 .about();
     }
 
-    /** Ends all connections and their threads. Calls under way fail as UNREACHABLE. */
+    /** Closes all connections and stops their threads. Calls in progress fail with UNREACHABLE. */
     @Override
     public void close() {
         clusters.forEach(KubernetesCluster::close);

@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lets Jackson look at a model class when a field of that type is first read. By itself it looks at every class that
- * can be reached from the first one, such as each kind of volume for a pod. Short commands feel that.
+ * Makes Jackson introspect a model class only when a field of that type is first read. By default it introspects every
+ * reachable class, such as every volume type of a pod, which noticeably slows short commands.
  */
 final class LazyFields extends BeanDeserializerModifier {
     private static final long serialVersionUID = 1L;
@@ -30,7 +30,7 @@ final class LazyFields extends BeanDeserializerModifier {
 
     private LazyFields() {}
 
-    /** For a mapper that reads models. */
+    /** Returns the module to register with a mapper that reads models. */
     static Module module() {
         return new SimpleModule("lazy-fields").setDeserializerModifier(new LazyFields());
     }
@@ -47,7 +47,7 @@ final class LazyFields extends BeanDeserializerModifier {
         return builder;
     }
 
-    /** Whether nothing but its type says how it is read. */
+    /** Whether the field has a model type and no custom deserialization. */
     private static boolean isPlain(SettableBeanProperty field) {
         JavaType type = field.getType();
         JavaType value = type.isContainerType() ? type.getContentType() : type;
@@ -84,7 +84,7 @@ final class LazyFields extends BeanDeserializerModifier {
             return AccessPattern.DYNAMIC;
         }
 
-        /** Two threads may find the same; either will do. */
+        /** Two threads may race to look up the deserializer. Either result is valid. */
         @SuppressWarnings("unchecked")
         private JsonDeserializer<Object> found(DeserializationContext context) throws JsonMappingException {
             if (found == null) {

@@ -16,12 +16,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
 /**
- * A long HTTP answer that comes line by line until the server ends it: a watch or a log. Over HTTP/2 streams
- * share a connection, and its pings show when it is dead. If the server does not end the stream in time, we
- * end it a little later.
+ * A long-lived HTTP response that streams lines until the server ends it, such as a watch or a log. Over HTTP/2,
+ * streams share a connection, and pings detect when it is dead. If the server does not end the stream on time, the
+ * client ends it shortly afterwards.
  *
- * <p>Threads: the abstract methods are called one at a time, on the transport's threads, or on the scheduler's if the
- * server does not answer.
+ * <p>The abstract methods are called one at a time, on the transport's threads, or on the scheduler's if the server
+ * does not respond.
  */
 abstract class LineStream implements Watch {
     /** Ten times the largest object that etcd stores. */
@@ -40,7 +40,7 @@ abstract class LineStream implements Watch {
     private boolean taken;
     private boolean over;
 
-    /** @param length for how long the server was asked to keep it open */
+    /** @param length the stream duration requested from the server */
     LineStream(ApiConnection line, ApiCall call, Duration length) {
         this.line = line;
         this.call = call;
@@ -51,20 +51,23 @@ abstract class LineStream implements Watch {
     abstract void opened();
 
     /**
-     * Called with each line, without its line end.
+     * Called with each line, without its newline.
      *
      * @throws IOException if the line is not valid
      */
     abstract void line(byte[] text) throws IOException;
 
     /**
-     * Called when the server has ended the answer.
+     * Called when the server has ended the response.
      *
-     * @param rest what came after the last line end
+     * @param rest the bytes after the last newline
      */
     abstract void ended(byte[] rest);
 
-    /** Called when the connection broke, the server refused, or {@link #end} was called. No other call follows. */
+    /**
+     * Called when the connection broke, the server rejected the request, or {@link #end} was called. No other call
+     * follows.
+     */
     abstract void failed(KubeException cause);
 
     final ApiConnection line() {
@@ -124,7 +127,7 @@ abstract class LineStream implements Watch {
                 answered(session, response, failure);
             });
         } catch (RuntimeException e) {
-            // the session has just been closed, or its address is not valid
+            // the session has just been closed, or its URL is invalid
             end(line.answers().failure(call, e));
         }
     }
@@ -154,7 +157,7 @@ abstract class LineStream implements Watch {
         response.body().consume();
     }
 
-    /** Called when the server has ended the answer, or the connection broke. */
+    /** Called when the server has ended the response or the connection has broken. */
     private void done(ApiSession session, HttpResponse<AsyncBody> response, Throwable broken) {
         if (taken && broken == null) {
             ended(unfinished.toByteArray());
@@ -166,7 +169,7 @@ abstract class LineStream implements Watch {
         }
         KubeException refusal = line.answers().refusal(call, response, unfinished.toByteArray());
         if (response.code() == 401) {
-            // so that the next stream uses the new login, if there is one
+            // refresh the credentials, so that the next stream uses new ones if available
             line.sessions().refused(session).whenComplete((renewed, problem) -> end(refusal));
         } else {
             end(refusal);
@@ -238,7 +241,7 @@ abstract class LineStream implements Watch {
         }
     }
 
-    /** Cancels the HTTP call. If nothing is reading the answer, reads it once more, so that it gets closed. */
+    /** Cancels the HTTP call. If nothing is reading the response, triggers one more read so that it gets closed. */
     private void leave() {
         AsyncBody open;
         Runnable ending;

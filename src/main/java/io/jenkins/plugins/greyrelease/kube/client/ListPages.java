@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reads a list page by page: thousands of pods in one answer are a load for the server and may time out. All pages show
- * the state at the time of the first one. If the server no longer has that state before the last page (410), the whole
- * list is read again in one answer.
+ * Reads a list in pages, because thousands of pods in one response load the server and may time out. All pages reflect
+ * the state at the time of the first. If that state expires before the last page (410), the whole list is read again
+ * without paging.
  */
 final class ListPages<T extends HasMetadata> {
     private static final int SIZE = 500;
@@ -26,7 +26,7 @@ final class ListPages<T extends HasMetadata> {
     private final String path;
     private final List<T> items = new ArrayList<>();
 
-    /** @param path of the list, with its query, if it has one */
+    /** @param path the list's path, including any query */
     private ListPages(ApiConnection line, Kind<T> kind, String doing, String path) {
         this.line = line;
         this.kind = kind;
@@ -34,7 +34,7 @@ final class ListPages<T extends HasMetadata> {
         this.path = path;
     }
 
-    /** The whole list; fails with a {@link KubeException}. */
+    /** Reads the whole list. Fails with a {@link KubeException}. */
     static <T extends HasMetadata> CompletableFuture<Listing<T>> of(
             ApiConnection line, Kind<T> kind, String doing, String path) {
         CompletableFuture<Listing<T>> all = new CompletableFuture<>();
@@ -72,7 +72,7 @@ final class ListPages<T extends HasMetadata> {
         return path + (path.contains("?") ? "&" : "?") + query;
     }
 
-    /** @param more the token for the next page; empty: this is the last */
+    /** @param more the continue token; empty on the last page */
     private record Page<T extends HasMetadata>(Listing<T> listing, String more) {}
 
     private Page<T> page(JsonNode answer) throws IOException {

@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A container's log over HTTP: each line begins with its time and a blank. */
+/** Streams a container's log over HTTP. Each line starts with a timestamp and a space. */
 final class LogStream extends LineStream {
-    /** After this time the log is requested again. Long, because a build may write nothing for a while. */
+    /** The log is requested again after this time. It is long because a build may write nothing for a while. */
     static final Duration LENGTH = Duration.ofHours(1);
 
     private final LogListener listener;
@@ -41,7 +41,7 @@ final class LogStream extends LineStream {
         listener.line(at, said.endsWith("\r") ? said.substring(0, said.length() - 1) : said);
     }
 
-    /** The last line of a container may have no line end. */
+    /** A container's last line may lack a newline. */
     @Override
     void ended(byte[] rest) {
         try {

@@ -9,10 +9,10 @@ import okhttp3.Response;
 import okio.BufferedSink;
 
 /**
- * Makes OkHttp send each write only once. By itself it silently repeats a call if a kept connection breaks after
- * sending. The first one may have been carried out, and a late {@code scale} would undo what somebody did in between.
- * OkHttp does not repeat a body that can be written only once. It still replaces a connection that was dead before, and
- * still repeats reads.
+ * Prevents OkHttp from retrying writes. By default, OkHttp silently repeats a request if a pooled connection breaks
+ * after sending. The first attempt may have been applied, and a late {@code scale} would undo another client's change.
+ * This interceptor marks request bodies as one-shot, which OkHttp does not resend. OkHttp still replaces a connection
+ * that was already dead, and still retries reads.
  */
 final class NoRetryWrites implements Interceptor {
 

@@ -13,12 +13,17 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends writes to existing objects. After our last write to an object it gives up the ownership of our fields. */
+/**
+ * Sends writes to existing objects. After the final write to an object, it gives up ownership of the written fields.
+ */
 record ObjectChanges(ApiConnection line) {
-    /** Controllers write the status at the same time, and each of their writes makes ours conflict. */
+    /**
+     * Several attempts are needed because controllers update the status concurrently, and each update causes a
+     * conflict.
+     */
     private static final int TRIES = 10;
 
-    /** Sends the write and returns the object as it is afterwards. */
+    /** Sends the write and returns the updated object. */
     <T extends HasMetadata> CompletableFuture<T> send(Kind<T> kind, ApiCall call, WriteOptions options) {
         if (!options.last()) {
             return line.send(call, answer -> ObjectCodec.read(kind, answer));
@@ -29,7 +34,9 @@ record ObjectChanges(ApiConnection line) {
         return result;
     }
 
-    /** @param call the write before this one, which the account was allowed to do */
+    /**
+     * @param call the preceding write; its HTTP method is reused because the account is known to be allowed to use it
+     */
     private <T extends HasMetadata> void giveUp(
             Kind<T> kind, ApiCall call, JsonNode object, int tries, CompletableFuture<T> result) {
         Optional<ArrayNode> owners = FieldOwners.givenUp(object);

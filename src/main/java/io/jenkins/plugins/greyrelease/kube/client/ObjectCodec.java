@@ -16,17 +16,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Converts objects to and from JSON. Drops {@code managedFields} of received objects: half of their size, and not
- * needed.
+ * Converts objects to and from JSON. Drops {@code managedFields} from received objects, because it makes up half of
+ * their size and is not needed.
  */
 final class ObjectCodec {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     static {
-        // false: otherwise it would look for models with the class loader of the current thread
+        // pass false, so that fabric8 does not search for models with the thread's context class loader
         new KubernetesSerialization(MAPPER, false);
-        // fabric8's own reading of numbers takes some for octal: 504, the file mode 0770, becomes 4
-        // (fabric8io/kubernetes-client#7148, fixed in 7.4.0). The module that is registered last is used first.
+        // fabric8's own deserializer treats some numbers as octal: 504, the file mode 0770, becomes 4
+        // (fabric8io/kubernetes-client#7148, fixed in 7.4.0). The module that is registered last takes precedence.
         MAPPER.registerModule(new SimpleModule("plain-numbers")
                 .addDeserializer(Integer.class, new NumberDeserializers.IntegerDeserializer(Integer.class, null)));
         MAPPER.registerModule(LazyFields.module());
@@ -46,7 +46,7 @@ final class ObjectCodec {
         return MAPPER.valueToTree(value);
     }
 
-    /** @throws IOException if it is no JSON */
+    /** @throws IOException if the body is not valid JSON */
     static JsonNode parsed(byte[] body) throws IOException {
         return MAPPER.readTree(body);
     }
@@ -60,7 +60,7 @@ final class ObjectCodec {
         return owners;
     }
 
-    /** @throws IOException if it is no object of this kind */
+    /** @throws IOException if the JSON is not an object of this kind */
     static <T extends HasMetadata> T read(Kind<T> kind, JsonNode tree) throws IOException {
         if (!(tree instanceof ObjectNode object) || !object.hasNonNull("kind") && !object.hasNonNull("metadata")) {
             throw new IOException("it is no Kubernetes object");
@@ -76,10 +76,10 @@ final class ObjectCodec {
     }
 
     /**
-     * A list of what every API server stores has a version. Other APIs may compute their answers and store nothing:
-     * their lists come with {@code "metadata": {}}, and items may have no metadata at all.
+     * Parses a list. Lists of built-in kinds have a resourceVersion. Other APIs may compute their responses and store
+     * nothing. Their lists have {@code "metadata": {}}, and the items may have no metadata at all.
      *
-     * @throws IOException if it is no list of this kind
+     * @throws IOException if the JSON is not a list of this kind
      */
     static <T extends HasMetadata> Listing<T> listing(Kind<T> kind, JsonNode tree) throws IOException {
         JsonNode version = tree.path("metadata").path("resourceVersion");

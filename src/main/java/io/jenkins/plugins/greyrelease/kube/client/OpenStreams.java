@@ -10,14 +10,15 @@ import okhttp3.Request;
 import okhttp3.Response;
 
 /**
- * Cancels answers that are still being read. fabric8 would close an answer on another thread than the one that reads
- * it, which OkHttp does not allow: both threads would use one buffer, and it could return twice to the pool that all
- * connections share. So we cancel the call; its reader then gets an error and closes the answer.
+ * Cancels responses that are still being read. fabric8 would close a response from a thread other than its reader,
+ * which OkHttp does not allow. Both threads would use the same buffer, which could then be returned twice to the pool
+ * that all connections share. This class cancels the call instead, so that the reader gets an error and closes the
+ * response.
  *
- * <p>A header of the request, which is not sent, gives the name by which to cancel it. Thread-safe.
+ * <p>A request header, removed before sending, carries the name by which to cancel the call. Thread-safe.
  */
 final class OpenStreams implements Interceptor {
-    /** The header. */
+    /** The header that carries the stream's name. */
     static final String NAME = "Grey-Release-Stream";
 
     private final Map<String, Call> open = new ConcurrentHashMap<>();
@@ -29,8 +30,8 @@ final class OpenStreams implements Interceptor {
     }
 
     /**
-     * Cancels the answer with this name, if it is open. Call it also after the answer has ended by itself. Does not
-     * block.
+     * Cancels the response with this name, if it is open. Must also be called after the response has ended normally.
+     * Does not block.
      */
     void breakOff(String name) {
         Call call = open.remove(name);

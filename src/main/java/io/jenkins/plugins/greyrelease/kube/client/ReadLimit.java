@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.Queue;
 
 /**
- * How many reads of one cluster are under way at once: as many as its API server takes. Further ones wait in order. The
- * slower the server answers, the fewer it gets.
+ * Limits the number of concurrent reads to one cluster to what its API server can handle. Additional reads wait in FIFO
+ * order, so a slower server receives fewer requests.
  *
- * <p>A server with API Priority and Fairness says so in each answer. It shares its time between its users by itself, so
- * it gets up to {@value #SHARED} reads; another one {@value #UNSHARED}, of the 400 that it takes from all users
- * together. When it refuses a call because there are too many (429), no read begins for as long as it asks for, and
- * half as many go at once from then on; each answer lets that number grow again.
+ * <p>A server with API Priority and Fairness indicates this in every response. It divides its capacity among clients
+ * itself, so it gets up to {@value #SHARED} concurrent reads. Any other server gets {@value #UNSHARED}, out of the 400
+ * that it accepts from all clients together. After a 429, no read starts until Retry-After has passed, and the limit is
+ * halved. Each successful response raises the limit again.
  *
- * <p>Writes never wait here: a release has few under way, an admission webhook may hold one for half a minute, and a
- * Lease has to be renewed in time.
+ * <p>Writes are never queued here. A release has few writes in progress, an admission webhook may hold one for 30
+ * seconds, and a Lease must be renewed on time.
  *
- * <p>Thread-safe, never blocks a thread.
+ * <p>Thread-safe and non-blocking.
  */
 final class ReadLimit {
     /** The header that Priority and Fairness adds: see {@code k8s.io/api/flowcontrol/v1/types.go}. */
@@ -28,7 +28,7 @@ final class ReadLimit {
     static final int UNSHARED = 10;
     private static final int LEAST = 2;
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    /** A proxy may ask for minutes. The refused call itself waits for so long; others try. */
+    /** Caps the pause, because a proxy may request minutes. Only the rejected call itself waits that long. */
     private static final Duration LONGEST = Duration.ofSeconds(10);
 
     private final Scheduler scheduler;
@@ -44,7 +44,9 @@ final class ReadLimit {
         this.scheduler = scheduler;
     }
 
-    /** Runs the read now on this thread, or later on another. {@link #ended} has to follow each. */
+    /**
+     * Runs the read now on this thread, or later on another. The caller must call {@link #ended} once for each read.
+     */
     void submit(Runnable read) {
         synchronized (this) {
             waiting.add(read);
@@ -52,7 +54,7 @@ final class ReadLimit {
         next();
     }
 
-    /** A read has ended, whatever came of it. */
+    /** Called when a read has completed, successfully or not. */
     void ended() {
         synchronized (this) {
             underWay--;
@@ -61,9 +63,9 @@ final class ReadLimit {
     }
 
     /**
-     * The server has answered a call.
+     * Called after a successful response.
      *
-     * @param shares whether the answer says that Priority and Fairness is at work
+     * @param shares whether the response indicates that API Priority and Fairness is enabled
      */
     synchronized void answered(boolean shares) {
         int before = most;
@@ -71,10 +73,10 @@ final class ReadLimit {
         allowed = most > before ? most : Math.min(most, allowed + 1 / allowed);
     }
 
-    /** The server has refused a call because there are too many. */
+    /** Called after a 429 response. */
     synchronized void refused(Optional<Duration> retryAfter) {
         Duration now = scheduler.elapsed();
-        if (now.compareTo(heldUntil) >= 0) { // else it was sent before the pause, and says nothing new
+        if (now.compareTo(heldUntil) >= 0) { // halve only once per pause
             allowed = Math.max(LEAST, allowed / 2);
         }
         Duration pause = retryAfter.orElse(PAUSE);
@@ -83,7 +85,8 @@ final class ReadLimit {
     }
 
     /**
-     * Begins what may begin. One thread does so at a time, so that reads that fail at once do not pile up on its stack.
+     * Starts as many queued reads as the limit allows. Only one thread does this at a time, so that reads that fail
+     * immediately do not cause deep recursion.
      */
     private void next() {
         synchronized (this) {

@@ -11,11 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The version and clock of an API server, and whether the connection is safe.
+ * An API server's version and clock skew, and whether the connection is secure.
  *
  * @param version such as {@code v1.34.1}, {@code v1.33.5-gke.1080000}, or {@code unknown}
- * @param ahead how far its clock is ahead of ours, in whole seconds, negative if it is behind; empty if unknown
- * @param exposed a warning if others could read what is sent to it; otherwise empty
+ * @param ahead how far the server's clock is ahead of the local clock, in whole seconds; negative if it is behind,
+ *     empty if unknown
+ * @param exposed a warning if the traffic could be intercepted
  */
 public record ServerFacts(String version, Optional<Duration> ahead, Optional<String> exposed) {
     /** The first minor version with {@code autoscaling/v2}, the newest API that releases use. */
@@ -23,19 +24,22 @@ public record ServerFacts(String version, Optional<Duration> ahead, Optional<Str
 
     private static final int OLDEST_TRIED = 34;
     private static final int NEWEST_TRIED = 36;
-    /** Smaller differences do not count: the header's time has whole seconds, and the answer takes time to arrive. */
+    /**
+     * Smaller differences are ignored, because the Date header has second precision and the response takes time to
+     * arrive.
+     */
     private static final Duration EXACT = Duration.ofSeconds(2);
 
     private static final Pattern VERSION = Pattern.compile("v1\\.(\\d+).*");
 
-    /** Why releases to a server of this version are not possible; empty if they are. */
+    /** Returns an error if the server version is too old for releases. */
     Optional<String> problem() {
         return minor() >= OLDEST
                 ? Optional.empty()
                 : Optional.of("Kubernetes " + version + " cannot be released to; needed is v1." + OLDEST + " or later");
     }
 
-    /** A remark about this version; empty if there is none. */
+    /** Returns a warning if the server version is outside the tested range. */
     Optional<String> remark() {
         return minor() >= OLDEST_TRIED && minor() <= NEWEST_TRIED
                 ? Optional.empty()
@@ -43,20 +47,22 @@ public record ServerFacts(String version, Optional<Duration> ahead, Optional<Str
                         + "; this is " + version);
     }
 
-    /** The minor version. Other major versions and unreadable ones count as new. */
+    /**
+     * Returns the minor version. Other major versions and unparsable versions are treated as newer than any known one.
+     */
     private int minor() {
         Matcher matcher = VERSION.matcher(version);
         return matcher.matches() ? Integer.parseInt(matcher.group(1)) : Integer.MAX_VALUE;
     }
 
     /**
-     * How far a server's clock is ahead.
+     * Computes how far a server's clock is ahead.
      *
-     * <p>Example: it says {@code 08:00:07 GMT} when it is 08:00:02.4 here: 4.6 s, so 5 s; anything up to 2 s counts as
-     * 0.
+     * <p>Example: {@code 08:00:07 GMT} at local time 08:00:02.4 is 4.6 s, rounded to 5 s. A difference of up to 2 s is
+     * reported as 0.
      *
-     * @param date value of the header, or null
-     * @param here our time
+     * @param date the Date header, or null
+     * @param here the local time
      */
     static Optional<Duration> ahead(@CheckForNull String date, Instant here) {
         if (date == null) {

@@ -14,26 +14,25 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tests whether a watch delivers events: a proxy that buffers answers would hold back every event, and releases would
- * not go on.
+ * Tests whether a watch delivers events. A proxy that buffers responses would hold back every event and stall releases.
  */
 final class WatchTrial implements WatchListener<Deployment> {
     private static final Duration SILENCE = Duration.ofSeconds(10);
-    /** The present objects come first, as added. */
+    /** With this resourceVersion, a watch starts with ADDED events for the existing objects. */
     private static final String FROM_THE_PRESENT = "0";
 
     private final boolean something;
     private final CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();
 
-    /** @param something whether there is any object to report */
+    /** @param something whether any object exists, so that an event is expected */
     private WatchTrial(boolean something) {
         this.something = something;
     }
 
     /**
-     * What is wrong with watches of Deployments, in words; empty if nothing is.
+     * Returns messages about problems with watching Deployments, or an empty list.
      *
-     * @param namespaces the first is tried; none: all of them
+     * @param namespaces only the first is tested; empty for all namespaces
      */
     static CompletableFuture<List<String>> of(Cluster cluster, Scheduler scheduler, List<String> namespaces) {
         String namespace = namespaces.isEmpty() ? null : namespaces.get(0);

@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads how a cluster of a fleet is reached.
+ * Parses a cluster's connection settings.
  *
- * @param credentials the key that names them
- * @param needed whether a cluster without access is wrong
+ * @param credentials the name of the key that holds the credentials ID
+ * @param needed whether connection settings are required
  */
 record AccessReader(String credentials, boolean needed) {
     private static final Pattern URL =
@@ -27,7 +27,7 @@ record AccessReader(String credentials, boolean needed) {
     private static final Pattern QUERY = Pattern.compile("(?s)[?#].*");
     private static final String IN_CLUSTER = "inCluster";
 
-    /** Notes what is wrong with a cluster's access; empty if there is none. */
+    /** Parses the connection settings and records any problems. Returns empty if the cluster has no such settings. */
     Optional<Access> read(YamlFields fields) {
         Optional<String> context = fields.text("context");
         Optional<String> server = fields.text("server");
@@ -77,7 +77,7 @@ record AccessReader(String credentials, boolean needed) {
         return new Access.Server(server, authority, id.orElse(""));
     }
 
-    /** Notes a text that is no certificate. */
+    /** Records a problem if the text is not a PEM certificate. */
     static void certificate(YamlFields fields, String pem) {
         byte[] text = pem.getBytes(StandardCharsets.UTF_8);
         try {
@@ -94,7 +94,7 @@ record AccessReader(String credentials, boolean needed) {
         fields.bad("caCertificate", "is no certificate in PEM form; it begins with -----BEGIN CERTIFICATE-----");
     }
 
-    /** Notes a value that is no address of a server. */
+    /** Records a problem if the value is not a valid server URL. */
     static void url(YamlFields fields, String key, String url) {
         if (Redaction.hasUserInfo(url)) {
             fields.bad(
@@ -106,7 +106,10 @@ record AccessReader(String credentials, boolean needed) {
         }
     }
 
-    /** The address that was meant, where that is plain: without its scheme, say. Else {@link WrongEntry#NOWHERE}. */
+    /**
+     * Returns the intended URL if it is obvious, for example if only the scheme is missing. Otherwise returns
+     * {@link WrongEntry#NOWHERE}.
+     */
     static String likely(String url) {
         return Stream.of(url, "https://" + url)
                 .filter(each -> isAddress(each) && isUri(each))
@@ -118,17 +121,17 @@ record AccessReader(String credentials, boolean needed) {
         return URL.matcher(url).matches() && !Redaction.hasUserInfo(url);
     }
 
-    /** Whether it can be called at all. */
+    /** Whether the URL parses as a URI with a host. */
     static boolean isUri(String url) {
         try {
             return new URI(url).getHost() != null;
         } catch (URISyntaxException e) {
-            // the caller says so, with its place
+            // the caller reports the error with its location
             return false;
         }
     }
 
-    /** An address that is none, without what may be a password or token in it, whatever characters that has. */
+    /** Masks anything in an invalid URL that could be a password or token, whatever characters it contains. */
     static String shown(String url) {
         String place = BEFORE_HOST.matcher(url).replaceFirst("$1" + Redaction.HIDDEN + "@");
         return QUERY.matcher(place).replaceFirst("?" + Redaction.HIDDEN);

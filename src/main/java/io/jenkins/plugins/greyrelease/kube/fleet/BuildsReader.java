@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads where Dockerfiles are built. */
+/** Parses the settings for Dockerfile builds. */
 final class BuildsReader {
     private static final Pattern PLATFORM = Pattern.compile("linux/[a-z0-9]+(?:/v[0-9]+)?");
     private static final Pattern NO_IMAGE = Pattern.compile("\\s");
@@ -20,8 +20,8 @@ final class BuildsReader {
     private BuildsReader() {}
 
     /**
-     * @param clusters those of the fleet
-     * @param credentials the key of credentials
+     * @param clusters the names of the fleet's clusters
+     * @param credentials the name of the key that holds the credentials ID
      */
     static BuildsSpec read(YamlFields fields, List<String> clusters, String credentials) {
         String cluster = fields.required("cluster");

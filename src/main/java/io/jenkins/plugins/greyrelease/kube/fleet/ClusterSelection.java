@@ -11,20 +11,20 @@ import java.util.stream.Collectors;
 
 /** Selects clusters by name and label. */
 public final class ClusterSelection {
-    /** The problem of an empty fleet, and where to add clusters. */
+    /** The error message for an empty fleet, which explains where to add clusters. */
     public static final String NO_CLUSTERS = "the fleet has no clusters. In Jenkins, add them under Manage Jenkins >"
             + " System > Grey Release; for the grey command, in fleet.yaml";
 
     private ClusterSelection() {}
 
     /**
-     * The clusters that {@code wanted} selects, in its order; within a label in the fleet's order. A label skips the
-     * clusters that were selected before it, so that {@code ['gd9-a', 'stage:prod']} is "gd9-a first, then the rest of
-     * production".
+     * Returns the clusters that {@code wanted} selects, in selector order. The clusters that match one label are in
+     * fleet order. A label skips clusters that are already selected, so {@code ['gd9-a', 'stage:prod']} means "gd9-a
+     * first, then the rest of production".
      *
      * @param known the fleet, in order
-     * @param wanted names or {@code label:value} ({@code idc:gd9}); none: all
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException naming all that are unknown or named twice
+     * @param wanted names or {@code label:value} selectors such as {@code idc:gd9}; empty for all clusters
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all unknown and duplicate selectors
      */
     public static List<ClusterSpec> of(List<ClusterSpec> known, List<String> wanted) {
         Problems problems = new Problems();
@@ -33,7 +33,7 @@ public final class ClusterSelection {
         return selected;
     }
 
-    /** As above, but notes what is wrong for others to say. */
+    /** Selects clusters, and adds errors to {@code problems} instead of throwing. */
     public static List<ClusterSpec> of(List<ClusterSpec> known, List<String> wanted, Problems problems) {
         if (wanted.isEmpty()) {
             return List.copyOf(known);

@@ -8,14 +8,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One cluster of a fleet, as it is configured.
+ * The configuration of one cluster in a fleet.
  *
- * @param name unique in the fleet, letter case aside; letters, digits, {@code .}, {@code _} and {@code -}, at most 63
- * @param idc the data centre; empty if none is given
- * @param labels what else a release can select it by
- * @param namespaces where releases are allowed; empty: everywhere
- * @param access how to reach it; empty for a cluster that only rehearsals use
- * @param simulate what rehearsals make of it
+ * @param name unique in the fleet, ignoring case; up to 63 letters, digits, {@code .}, {@code _} and {@code -}
+ * @param idc the data centre; empty if not set
+ * @param labels additional labels by which a release can select the cluster
+ * @param namespaces the namespaces in which releases are allowed; empty for all
+ * @param access the connection settings; empty for a cluster that only rehearsals use
+ * @param simulate the cluster's size in rehearsals
  */
 public record ClusterSpec(
         String name,
@@ -30,7 +30,7 @@ public record ClusterSpec(
         namespaces = List.copyOf(namespaces);
     }
 
-    /** A cluster that only rehearsals use, with a name and nothing else. */
+    /** Creates a rehearsal-only cluster that has only a name. */
     public static ClusterSpec simulated(String name) {
         return new ClusterSpec(name, "", new TreeMap<>(), List.of(), Optional.empty(), Simulate.DEFAULT);
     }
@@ -50,9 +50,9 @@ public record ClusterSpec(
     }
 
     /**
-     * Whether it is what somebody means.
+     * Whether the cluster matches a selector.
      *
-     * @param term a name or {@code label:value} ({@code idc:gd9})
+     * @param term a name, or a {@code label:value} selector such as {@code idc:gd9}
      */
     public boolean isMeantBy(String term) {
         int colon = term.indexOf(':');
@@ -63,51 +63,50 @@ public record ClusterSpec(
                         .isPresent();
     }
 
-    /** Whether it may be what somebody means by a label: what is written as its labels cannot be read. */
+    /** Whether the cluster might match a label selector because its configured labels could not be parsed. */
     boolean mayBeMeantBy(String term) {
         return access.orElse(null) instanceof Access.Barred barred
                 && barred.wrong().isAbout("labels")
                 && label(term.substring(0, term.indexOf(':')).strip()).isEmpty();
     }
 
-    /** Its labels, the data centre among them. */
+    /** Returns the labels, including the data centre. */
     Map<String, String> allLabels() {
         SortedMap<String, String> all = new TreeMap<>(labels);
         label("idc").ifPresent(value -> all.put("idc", value));
         return all;
     }
 
-    /** How to reach a cluster. Credentials are ids: what is kept under them is asked for when it is used. */
+    /** A cluster's connection settings. Credentials are referenced by ID and resolved on use. */
     public sealed interface Access {
         /**
-         * A context of a kubeconfig. It is always named: the current one may be another tomorrow.
+         * A kubeconfig context. It must be named explicitly, because the current context can change.
          *
-         * @param context its name
-         * @param credentials id under which the kubeconfig is kept; empty: the one of this machine's user
+         * @param credentials the ID of the kubeconfig credential; empty for the local user's kubeconfig
          */
         record Kubeconfig(String context, Optional<String> credentials) implements Access {}
 
         /**
-         * An address.
+         * An API server with explicit credentials.
          *
-         * @param url of the API server, https
-         * @param caCertificate PEM text; empty: the Java runtime's own authorities
-         * @param credentials id under which the token or the client certificate is kept
+         * @param url the API server's HTTPS URL
+         * @param caCertificate PEM text; empty to use the Java runtime's trust store
+         * @param credentials the ID of the token or client certificate
          */
         record Server(String url, Optional<String> caCertificate, String credentials) implements Access {}
 
         /** The cluster that this process runs in, with the service account of its own pod. */
         record InCluster() implements Access {}
 
-        /** None: something of its entry is wrong. */
+        /** The cluster cannot be used because its entry is invalid. */
         record Barred(WrongEntry wrong) implements Access {}
     }
 
     /**
-     * The machines of a simulated cluster.
+     * The nodes of a simulated cluster.
      *
      * @param nodes 1 to 5000
-     * @param racks 1 to {@code nodes}; nodes are dealt to them in turn
+     * @param racks 1 to {@code nodes}; nodes are assigned to racks round-robin
      * @param nodeCpu a Kubernetes quantity
      * @param nodeMemory a Kubernetes quantity
      */

@@ -4,21 +4,22 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Docker Hub, whose images are named after another host than the one that has them (containerd, {@code DefaultHost}).
+ * Constants for Docker Hub, whose image names use a different host from the one that serves them (see
+ * {@code DefaultHost} in containerd).
  */
 public final class DockerHub {
-    /** What names of its images begin with. */
+    /** The host in image names. */
     public static final String NAME = "docker.io";
 
-    /** Where it answers. */
+    /** The URL of the registry API. */
     public static final String URL = "https://registry-1.docker.io";
 
-    /** Hosts that mean it, among them that of {@code docker login}. */
+    /** All host names that refer to Docker Hub, including the one that {@code docker login} uses. */
     private static final Set<String> HOSTS = Set.of(NAME, "registry-1.docker.io", "index.docker.io");
 
     private DockerHub() {}
 
-    /** Whether a host means it. */
+    /** Whether a host name refers to Docker Hub. */
     public static boolean is(String host) {
         return HOSTS.contains(host.toLowerCase(Locale.ROOT));
     }

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The clusters that releases can go to, in the order they are configured. Immutable.
+ * The clusters that releases can target, in configuration order. Immutable.
  *
- * @param members at least none; names unique
- * @param builds where Dockerfiles are built
- * @param hidden names of clusters that the caller may not use and may not know of
+ * @param members may be empty; names are unique
+ * @param builds the settings for Dockerfile builds
+ * @param hidden the names of clusters that the caller may neither use nor see
  */
 public record Fleet(List<FleetMember> members, Optional<BuildsSpec> builds, Set<String> hidden) {
     public Fleet {
@@ -19,48 +19,46 @@ public record Fleet(List<FleetMember> members, Optional<BuildsSpec> builds, Set<
         hidden = Set.copyOf(hidden);
     }
 
-    /** One in which nothing is hidden. */
+    /** Creates a fleet without hidden clusters. */
     public Fleet(List<FleetMember> members, Optional<BuildsSpec> builds) {
         this(members, builds, Set.of());
     }
 
-    /** One in which no images are built. */
+    /** Creates a fleet without settings for Dockerfile builds. */
     public Fleet(List<FleetMember> members) {
         this(members, Optional.empty());
     }
 
-    /** The names, in order. */
     public List<String> names() {
         return members.stream().map(FleetMember::name).toList();
     }
 
-    /** Those that messages may say. */
+    /** Returns the cluster names that may appear in messages. */
     public List<String> shown() {
         return names().stream().filter(name -> !hidden.contains(name)).toList();
     }
 
-    /** The same clusters, for somebody who may not touch these. */
+    /** Returns a view of the fleet in which these clusters are hidden. */
     public Fleet hiding(Set<String> names) {
         return new Fleet(members, builds, names);
     }
 
-    /** The cluster of this name. */
     public Optional<FleetMember> member(String name) {
         return members.stream().filter(m -> m.name().equals(name)).findFirst();
     }
 
     /**
-     * The clusters that names and labels select, in their order; see {@link ClusterSelection#of}.
+     * Returns the clusters that the selectors match, in selector order; see {@link ClusterSelection#of}.
      *
-     * @param wanted names or {@code label:value}; none: all
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException naming all that are unknown or named twice
+     * @param wanted names or {@code label:value} selectors; empty for all clusters
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all unknown and duplicate selectors
      */
     public List<FleetMember> select(List<String> wanted) {
         List<ClusterSpec> all = members.stream().map(FleetMember::spec).toList();
         Problems problems = new Problems();
         List<ClusterSpec> selected = ClusterSelection.of(all, wanted, problems);
         if (!problems.none()) {
-            // said anew, by what may be told
+            // select again without the hidden clusters, so that the error does not reveal them
             ClusterSelection.of(
                     all.stream().filter(each -> !hidden.contains(each.name())).toList(), wanted);
             problems.throwIfAny("fleet");

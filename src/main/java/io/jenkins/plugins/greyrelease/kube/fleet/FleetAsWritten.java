@@ -3,11 +3,11 @@ package io.jenkins.plugins.greyrelease.kube.fleet;
 import java.util.List;
 
 /**
- * A fleet that is kept as it was written, right or not.
+ * A fleet that was loaded leniently, including its invalid entries.
  *
- * @param spec with all entries that name something, also those that are wrong: a caller that needs one gets the reason.
- *     Who would be notified, and is not described rightly, is left out
- * @param problems everything that is wrong, each beginning with its path ({@code clusters[0].name: })
+ * @param spec all non-empty entries; a caller that uses an invalid one gets the reason as an error. Invalid
+ *     notification destinations are omitted.
+ * @param problems all problems, each prefixed with its path ({@code clusters[0].name: })
  */
 public record FleetAsWritten(FleetSpec spec, List<String> problems) {
     public FleetAsWritten {

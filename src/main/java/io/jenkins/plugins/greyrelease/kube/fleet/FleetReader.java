@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Reads a fleet: {@code fleet.yaml}, or what another front end has in the same shape. The rules are the same for all;
- * everything that is wrong is said at once, in a file with its line.
+ * Parses a fleet from {@code fleet.yaml} or from equivalent values of another front end. The same validation rules
+ * apply to both. All problems are reported together, with line numbers if the source is a file.
  */
 public final class FleetReader {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
@@ -32,7 +32,8 @@ public final class FleetReader {
     private final AccessReader access;
 
     /**
-     * @param file whether it is a file, of which rehearsals make clusters that cannot be reached otherwise
+     * @param file whether the source is a file, in which clusters may omit connection settings because rehearsals
+     *     simulate them
      */
     private FleetReader(boolean file) {
         this.credentials = file ? "credentials" : "credentialsId";
@@ -40,11 +41,10 @@ public final class FleetReader {
     }
 
     /**
-     * Reads a fleet.
+     * Parses a fleet file.
      *
-     * @param file its name, for messages
-     * @param text its content
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @param file the file's name, for messages
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static FleetSpec read(String file, String text) {
         FleetReader reader = new FleetReader(true);
@@ -58,13 +58,13 @@ public final class FleetReader {
     }
 
     /**
-     * Reads a fleet that is configured elsewhere. It may be empty; every cluster in it must say how it is reached.
+     * Parses a fleet from another front end. The fleet may be empty, but every cluster must have connection settings.
      *
-     * @param what it is, for messages
-     * @param values keys as in {@code fleet.yaml}, but {@code credentialsId} for {@code credentials}; values are texts,
-     *     booleans, and lists and maps of them, null for what is not set
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong, each beginning
-     *     with its path ({@code clusters[0].name: })
+     * @param what describes the source in messages
+     * @param values the keys of {@code fleet.yaml}, with {@code credentialsId} in place of {@code credentials}; values
+     *     are strings, booleans, lists and maps, or null if not set
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems, each prefixed with its
+     *     path ({@code clusters[0].name: })
      */
     public static FleetSpec of(String what, Map<String, ?> values) {
         FleetReader reader = new FleetReader(false);
@@ -74,10 +74,10 @@ public final class FleetReader {
     }
 
     /**
-     * Reads a fleet that is configured elsewhere and is kept as it was written. Nothing is refused: a caller that needs
-     * a wrong entry gets the reason.
+     * Parses a fleet from another front end without rejecting invalid entries. A caller that uses an invalid entry gets
+     * the reason as an error.
      *
-     * @param values as {@link #of} takes them
+     * @param values as for {@link #of}
      */
     public static FleetAsWritten kept(Map<String, ?> values) {
         FleetReader reader = new FleetReader(false);
@@ -87,13 +87,14 @@ public final class FleetReader {
     }
 
     /**
-     * An address as it may be kept and shown: one that is none may have a password or a token in it, which is hidden.
+     * Returns a URL that is safe to store and display. Anything that could be a password or token in an invalid URL is
+     * masked.
      */
     public static String withoutSecrets(String url) {
         return AccessReader.isAddress(url) ? url : AccessReader.shown(url);
     }
 
-    /** Whether a cluster may be called so: letters, digits, {@code .}, {@code _} and {@code -}, at most 63. */
+    /** Whether this is a valid cluster name: up to 63 letters, digits, {@code .}, {@code _} and {@code -}. */
     public static boolean isName(String name) {
         return NAME.matcher(name).matches();
     }
@@ -111,7 +112,7 @@ public final class FleetReader {
         Optional<BuildsSpec> builds = top.child("builds").map(fields -> BuildsReader.read(fields, names, credentials));
         String secret = credentials.equals("credentials") ? "secret" : "secretId";
         List<NotifySpec> notifications = new NotifyReader(credentials, secret).read(top);
-        // Jenkins asks with a manualApproval
+        // only files support "confirm"; Jenkins uses manualApproval instead
         boolean confirm = credentials.equals("credentials") && top.flag("confirm");
         top.end();
         return new FleetSpec(
@@ -128,7 +129,7 @@ public final class FleetReader {
                 confirm);
     }
 
-    /** @param prometheus whether there are those of the setting of this name */
+    /** @param prometheus whether the {@code prometheus} setting is present, which reserves that name */
     private List<MetricsSpec> metrics(YamlFields top, boolean prometheus) {
         List<MetricsSpec> metrics = new ArrayList<>();
         Map<String, String> names = new HashMap<>();
@@ -178,7 +179,7 @@ public final class FleetReader {
         return namespaces;
     }
 
-    /** Names that differ by letter case only are refused: file systems, DNS and people take them for the same. */
+    /** Rejects names that differ only in case, because file systems, DNS and users treat them as the same. */
     static String name(YamlFields fields, Map<String, String> names) {
         String name = fields.required("name");
         if (name.isEmpty()) {
@@ -217,7 +218,7 @@ public final class FleetReader {
         return simulate;
     }
 
-    /** What is wrong is noted. */
+    /** Parses a quantity. If it is invalid, records a problem and returns the default. */
     static String quantity(YamlFields fields, String key, String otherwise) {
         String text = fields.text(key).orElse(otherwise);
         try {
@@ -261,7 +262,7 @@ public final class FleetReader {
         return service;
     }
 
-    /** Who accounts of another system are here. Jira's login names are the same in any case. */
+    /** Parses the mapping from external accounts to local users. Keys ignore case, as Jira usernames do. */
     static SortedMap<String, String> accounts(YamlFields fields) {
         SortedMap<String, String> accounts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         fields.map("accounts").forEach((account, person) -> {

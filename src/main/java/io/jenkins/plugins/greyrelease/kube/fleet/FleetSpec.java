@@ -8,19 +8,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A fleet as it is configured: {@code fleet.yaml}, or Jenkins' system page. Read with {@link FleetReader}. Immutable.
+ * A fleet's configuration, from {@code fleet.yaml} or the Jenkins system page. Parsed by {@link FleetReader}.
+ * Immutable. Names are unique within each list, ignoring case.
  *
- * @param clusters in order, names unique even without letter case
- * @param registries in order, names unique likewise
- * @param jira the ticket system
- * @param sonarqube the quality server
- * @param gitlab who is told which commits run where
- * @param prometheus the Prometheus servers that have the metrics of pods, if any
- * @param cmdb who knows in which racks machines are, and the like
- * @param metrics other servers that have metrics, names unique likewise
- * @param builds where Dockerfiles are built
- * @param notifications who is told what happens, names unique likewise
- * @param confirm whether {@code grey run} asks before it releases to these clusters
+ * @param gitlab the server to which deployed commits are reported
+ * @param prometheus the Prometheus servers that have the pod metrics, if any
+ * @param cmdb the source of machine data such as racks
+ * @param metrics additional metric sources
+ * @param builds the settings for Dockerfile builds
+ * @param notifications the notification destinations
+ * @param confirm whether {@code grey run} prompts for confirmation before it releases to these clusters
  */
 public record FleetSpec(
         List<ClusterSpec> clusters,
@@ -42,7 +39,7 @@ public record FleetSpec(
         notifications = List.copyOf(notifications);
     }
 
-    /** Clusters, and nothing beside them. */
+    /** Creates a fleet that has only clusters. */
     public static FleetSpec of(List<ClusterSpec> clusters) {
         return new FleetSpec(
                 clusters,
@@ -58,32 +55,30 @@ public record FleetSpec(
                 false);
     }
 
-    /** The cluster of this name. */
     public Optional<ClusterSpec> cluster(String name) {
         return clusters.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    /** The same with other clusters. */
+    /** Returns a copy with different clusters. */
     public FleetSpec with(List<ClusterSpec> others) {
         return new FleetSpec(
                 others, registries, jira, sonarqube, gitlab, prometheus, cmdb, metrics, builds, notifications, confirm);
     }
 
-    /** A fleet for rehearsals, of clusters that have a name and nothing else. */
+    /** Creates a fleet for rehearsals, whose clusters have only a name. */
     public static FleetSpec simulated(List<String> names) {
         return of(names.stream().map(ClusterSpec::simulated).toList());
     }
 
     /**
-     * A Harbor, or any other registry.
+     * A Harbor or other container registry.
      *
-     * @param name unique
-     * @param idc the data centre it serves; empty: none in particular
-     * @param url http or https, a host and perhaps a port; no other registry has it
-     * @param credentials id under which user and password are kept
-     * @param upstream name of the registry it gets its images from; no circle
-     * @param caCertificate PEM text; empty: the Java runtime's own authorities
-     * @param wrong why it is not reached; empty: nothing is wrong
+     * @param idc the data centre that the registry serves; empty if none in particular
+     * @param url an HTTP or HTTPS URL with a host and an optional port; unique among the registries
+     * @param credentials the ID of username/password credentials
+     * @param upstream the name of the registry from which this one gets its images; cycles are not allowed
+     * @param caCertificate PEM text; empty to use the Java runtime's trust store
+     * @param wrong the configuration errors that make the registry unusable; empty if it is valid
      */
     public record RegistrySpec(
             String name,
@@ -94,7 +89,7 @@ public record FleetSpec(
             Optional<String> caCertificate,
             Optional<WrongEntry> wrong) {
 
-        /** One with which nothing is wrong. */
+        /** Creates a valid registry. */
         public RegistrySpec(
                 String name,
                 String idc,
@@ -105,42 +100,41 @@ public record FleetSpec(
             this(name, idc, url, credentials, upstream, caCertificate, Optional.empty());
         }
 
-        /** The same with other credentials. */
+        /** Returns a copy with different credentials. */
         public RegistrySpec with(String others) {
             return new RegistrySpec(name, idc, url, Optional.of(others), upstream, caCertificate);
         }
 
         /**
-         * What the names of its images begin with: {@code harbor.example:8443} of {@code https://harbor.example:8443/},
-         * {@code docker.io} of each address of Docker Hub.
+         * Returns the host as it appears in image names: {@code harbor.example:8443} for
+         * {@code https://harbor.example:8443/}, and {@code docker.io} for any Docker Hub URL.
          */
         public String host() {
             String host = url.replaceFirst("^https?://", "").replaceFirst("/.*$", "");
             return DockerHub.is(host) ? DockerHub.NAME : host;
         }
 
-        /** Where it answers. */
+        /** Returns the URL of the registry API. */
         public String address() {
             return host().equals(DockerHub.NAME) ? DockerHub.URL : url;
         }
 
-        /** Whether nobody knows its host, since something else is written where its address belongs. */
+        /** Whether the host is unknown because the configured URL is invalid. */
         public boolean isNowhere() {
             return url.equals(WrongEntry.NOWHERE);
         }
     }
 
     /**
-     * Who is told what happens.
+     * A notification destination.
      *
-     * @param name unique
-     * @param form how it is told; whether it is known, only who tells it can say
-     * @param url http or https
-     * @param signedWith id under which the secret is kept that what is sent is signed with; empty: none is needed
-     * @param credentials id under which a token, or user and password, is kept; empty: none are needed
-     * @param events some of {@link #EVENTS}; empty: all
-     * @param caCertificate PEM text; empty: the Java runtime's own authorities
-     * @param accounts who its accounts are where people vote with buttons; only {@link #SLACK} has them
+     * @param form the notification format, which only the sender can validate
+     * @param url an HTTP or HTTPS URL
+     * @param signedWith the ID of the signing secret; empty if none is needed
+     * @param credentials the ID of token or username/password credentials; empty if none are needed
+     * @param events a subset of {@link #EVENTS}; empty for all
+     * @param caCertificate PEM text; empty to use the Java runtime's trust store
+     * @param accounts maps chat accounts to the users who vote with buttons; only for {@link #SLACK}
      */
     public record NotifySpec(
             String name,
@@ -151,12 +145,12 @@ public record FleetSpec(
             List<String> events,
             Optional<String> caCertificate,
             SortedMap<String, String> accounts) {
-        /** The form where none is written; it needs a secret. */
+        /** The default format, which requires a signing secret. */
         public static final String JSON = "json";
-        /** The form whose messages may have buttons. */
+        /** The format whose messages can have buttons. */
         public static final String SLACK = "slack";
 
-        /** What there is to be told. */
+        /** All event names. */
         public static final List<String> EVENTS = List.of(
                 "started",
                 "cluster-started",
@@ -180,15 +174,15 @@ public record FleetSpec(
     }
 
     /**
-     * Another server.
+     * An external service.
      *
-     * @param url http or https
-     * @param credentials id under which the token is kept
-     * @param caCertificate PEM text; empty: the Java runtime's own authorities
-     * @param webhookSecret id under which the secret is kept that it signs its webhooks with; only SonarQube has one
-     * @param accounts who its accounts are where people approve; only Jira has them. Keys are the same in any case
-     * @param publicComments whether customers of a service desk may read the comments of runs; only Jira has such
-     * @param wrong why it is not reached; empty: nothing is wrong
+     * @param url an HTTP or HTTPS URL
+     * @param credentials the ID of the token
+     * @param caCertificate PEM text; empty to use the Java runtime's trust store
+     * @param webhookSecret the ID of the secret that signs the service's webhooks; only for SonarQube
+     * @param accounts maps the service's accounts to approvers, ignoring case; only for Jira
+     * @param publicComments whether service desk customers may read the comments that runs post; only for Jira
+     * @param wrong the configuration errors that make the service unusable; empty if it is valid
      */
     public record ServiceSpec(
             String url,
@@ -205,32 +199,31 @@ public record FleetSpec(
     }
 
     /**
-     * Servers that have the metrics of pods.
+     * A source of pod metrics.
      *
-     * @param name unique; a step chooses them by it
-     * @param type of which kind they are; whether it is known, only who asks them can say
-     * @param server where they are, as for Prometheus
+     * @param name the unique name by which a step selects the source
+     * @param type the source type, which only the code that queries it can validate
+     * @param server the connection settings, as for Prometheus
      */
     public record MetricsSpec(String name, String type, ServiceSpec server) {
-        /** What the servers of the setting {@code prometheus} are called, and their type. */
+        /** The name and type of the source that the {@code prometheus} setting defines. */
         public static final String PROMETHEUS = "prometheus";
     }
 
     /**
-     * Where and how images are built from Dockerfiles.
+     * The settings for building images from Dockerfiles.
      *
-     * @param cluster name of the cluster that runs the Jobs, where a step names no other
-     * @param namespace where they run; its pods may be ones without seccomp and AppArmor
-     * @param image BuildKit's, rootless, with digest or tag; there is none that is taken by itself, since it may have
-     *     to come from a registry of the data centre
-     * @param pullSecret name of a Secret in the namespace that the image is pulled with
-     * @param credentials id under which the account is kept that builders are at registries; empty: that of each
-     *     registry
-     * @param platform what images are built for, such as {@code linux/amd64}, on nodes of that kind
-     * @param cpu what a build gets, a Kubernetes quantity
-     * @param memory likewise
-     * @param timeout how long a build may take, from a minute to a day
-     * @param wrong why nothing is built; empty: nothing is wrong
+     * @param cluster the cluster that runs the build Jobs, unless a step specifies another
+     * @param namespace the Jobs' namespace, which must allow pods without seccomp and AppArmor
+     * @param image the rootless BuildKit image, with a digest or tag; there is no default because it may have to come
+     *     from a registry in the data centre
+     * @param pullSecret the name of an image pull Secret in the namespace
+     * @param credentials the ID of the registry credentials that builders use; empty to use each registry's own
+     * @param platform the target platform, such as {@code linux/amd64}; builds run on nodes of that platform
+     * @param cpu the CPU for a build, as a Kubernetes quantity
+     * @param memory the memory for a build, as a Kubernetes quantity
+     * @param timeout the build timeout, from one minute to one day
+     * @param wrong the configuration errors that prevent builds; empty if the settings are valid
      */
     public record BuildsSpec(
             String cluster,
@@ -249,9 +242,9 @@ public record FleetSpec(
         public static final Duration TIMEOUT = Duration.ofMinutes(30);
 
         /**
-         * Why nothing can be built; empty: it can.
+         * Returns the configuration errors that prevent a build, if any.
          *
-         * @param elsewhere whether another cluster than the configured one is to do it
+         * @param elsewhere whether the build runs in a cluster other than the configured one
          */
         public Optional<WrongEntry> obstacle(boolean elsewhere) {
             return elsewhere ? wrong.flatMap(all -> all.without("cluster")) : wrong;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Reads who is notified.
+ * Parses the notification destinations.
  *
  * @param credentials the key that names them
  * @param signingField the key that names the secret

@@ -18,14 +18,12 @@ final class RegistryReader {
     private final List<YamlFields> entries = new ArrayList<>();
     private final List<RegistrySpec> registries = new ArrayList<>();
 
-    /**
-     * @param credentials the key that names them
-     */
+    /** @param credentials the name of the key that holds the credentials ID */
     RegistryReader(String credentials) {
         this.credentials = credentials;
     }
 
-    /** Notes what is wrong with each and with all together. */
+    /** Parses the registries, and records problems with each entry and conflicts between entries. */
     List<RegistrySpec> read(YamlFields fleet) {
         Map<String, String> taken = new HashMap<>();
         Map<String, String> hosts = new HashMap<>();
@@ -78,7 +76,7 @@ final class RegistryReader {
         }
     }
 
-    /** Whether its images come from itself; a circle that it only leads into is said of those that are in it. */
+    /** Whether the registry is part of an upstream cycle. A registry that only leads into a cycle is not reported. */
     private boolean comesRound(RegistrySpec registry) {
         Set<String> seen = new HashSet<>();
         Optional<RegistrySpec> at = Optional.of(registry);

@@ -19,16 +19,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Marks each entry of a fleet with what is wrong with it, so that all others can be used. Of entries that cannot be
- * told apart, each is wrong: nobody knows which one is meant.
+ * Marks each invalid entry of a fleet with its problems, so that the other entries remain usable. Duplicate entries are
+ * all marked invalid, because a reference to them would be ambiguous.
  */
 final class WrongEntries {
-    /** {@code clusters[0].name: 'a b' is no name}. */
+    /** Matches a problem such as {@code clusters[0].name: 'a b' is no name}. */
     private static final Pattern PROBLEM = Pattern.compile("(\\w+(?:\\[\\d+])?)(?:\\.|: )(.*)", Pattern.DOTALL);
 
     private final Map<String, List<String>> problems = new LinkedHashMap<>();
 
-    /** @param problems as {@link FleetReader} notes them, beginning with their path */
+    /** @param problems the problems as {@link FleetReader} records them, each prefixed with its path */
     WrongEntries(List<String> problems) {
         for (String problem : problems) {
             Matcher matcher = PROBLEM.matcher(problem);
@@ -41,7 +41,7 @@ final class WrongEntries {
         }
     }
 
-    /** @param read as far as it could be read */
+    /** @param read the fleet as far as it could be parsed */
     FleetSpec marked(FleetSpec read) {
         return new FleetSpec(
                 clusters(read.clusters()),
@@ -168,7 +168,10 @@ final class WrongEntries {
         return new ArrayList<>(problems.getOrDefault(place, List.of()));
     }
 
-    /** What was noted of other entries that have the same text in this key; it is said of the later one only. */
+    /**
+     * Returns the problems recorded for other entries that have the same value for this key. The reader reports a
+     * duplicate only on the later entry.
+     */
     private <T> List<String> twins(String list, List<T> all, int index, Function<T, String> text, String key) {
         String own = text.apply(all.get(index)).toLowerCase(Locale.ROOT);
         List<String> found = new ArrayList<>();
@@ -185,7 +188,7 @@ final class WrongEntries {
         return found;
     }
 
-    /** An entry without a name of its own is called by its place. */
+    /** Uses an entry's path as its name if the name is missing or already taken. */
     private static String name(String name, String place, Set<String> taken) {
         return name.isEmpty() || !taken.add(name) ? place : name;
     }

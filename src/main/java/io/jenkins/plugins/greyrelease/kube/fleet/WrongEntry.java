@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is wrong with an entry of a fleet that is kept as it was written. Its system cannot be used; a caller that tries
- * gets this.
+ * The problems of an invalid entry in a leniently loaded fleet. A caller that tries to use the entry gets them as an
+ * error.
  *
- * @param problems at least one, each beginning with the key that it is about ({@code url: })
+ * @param problems at least one, each prefixed with the key that it concerns ({@code url: })
  */
 public record WrongEntry(List<String> problems) {
-    /** Stands for an address that is none; no host can have this name. */
+    /** The placeholder for an invalid URL. No real host can have this name. */
     static final String NOWHERE = "https://no-address.invalid";
 
     private static final String MEND =
@@ -20,17 +20,17 @@ public record WrongEntry(List<String> problems) {
         problems = List.copyOf(problems);
     }
 
-    /** A sentence without its subject: what is wrong, and where to mend it. */
+    /** Describes the problems and where to fix them. The caller prepends the sentence's subject. */
     public String words() {
         return "is configured wrongly: " + String.join("; ", problems) + MEND;
     }
 
-    /** Whether this key is among what is wrong. */
+    /** Whether any problem concerns this key. */
     boolean isAbout(String key) {
         return problems.stream().anyMatch(problem -> problem.startsWith(key + ": "));
     }
 
-    /** What is wrong for somebody who does not need this key. */
+    /** Returns the problems that remain for a caller that does not need this key. */
     Optional<WrongEntry> without(String key) {
         List<String> others = problems.stream()
                 .filter(problem -> !problem.startsWith(key + ": "))
@@ -38,7 +38,7 @@ public record WrongEntry(List<String> problems) {
         return others.isEmpty() ? Optional.empty() : Optional.of(new WrongEntry(others));
     }
 
-    /** Fails with the sentence, as credentials that are gone do. */
+    /** Returns an exception of the same type as for missing credentials. */
     public IllegalStateException failure() {
         return new IllegalStateException("it " + words());
     }

@@ -1,2 +1,2 @@
-/** The clusters and what they are called: {@code fleet.yaml} and its values. */
+/** The fleet configuration: parsing of {@code fleet.yaml}, its value types, and cluster selection. */
 package io.jenkins.plugins.greyrelease.kube.fleet;

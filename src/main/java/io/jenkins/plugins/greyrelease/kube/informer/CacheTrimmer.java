@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a cache keeps of an object: of pods and endpoint slices, of which there are thousands and which nobody here
- * writes, what tells whose they are, whether they are ready and what troubles them. All else is kept whole: a write is
- * made of it.
+ * Reduces objects before they are cached. Pods and EndpointSlices number in the thousands and are never written back
+ * from the cache, so only their ownership, readiness and failure details are kept. Other kinds are kept whole, because
+ * updates are derived from the cached object.
  */
 final class CacheTrimmer {
     private CacheTrimmer() {}
@@ -28,13 +28,13 @@ final class CacheTrimmer {
         return object instanceof EndpointSlice slice ? same(object, slice(slice)) : object;
     }
 
-    /** It is of the class that the caller's is of. */
+    /** The cast is safe, because the copy has the same class as the original. */
     @SuppressWarnings("unchecked")
     private static <T extends HasMetadata> T same(T object, HasMetadata smaller) {
         return (T) object.getClass().cast(smaller);
     }
 
-    /** By setters: builders would copy what the small one can share with the whole one. */
+    /** Uses setters, because builders would deep-copy parts that can be shared with the original. */
     private static Pod pod(Pod pod) {
         Pod kept = new Pod();
         kept.setMetadata(meta(pod.getMetadata()));

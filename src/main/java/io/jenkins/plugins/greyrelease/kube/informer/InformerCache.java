@@ -16,24 +16,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The objects of one kind and namespace as last heard of, found by {@link ObjectKeys}. News that is older than what is
- * known changes nothing: an event from before our own write does not undo it. What is kept of an object is its
- * {@link CacheTrimmer}.
+ * The last known objects of one kind and namespace, indexed by {@link ObjectKeys}. Stale updates are ignored, so an
+ * event from before our own write does not undo that write. Objects are reduced by {@link CacheTrimmer}.
  *
  * <p>Not thread-safe.
  */
 final class InformerCache<T extends HasMetadata> {
     private record Entry<T>(T object, Set<String> keys) {}
 
-    /** By name; in no order, see {@link #all}. */
+    /** Keyed by name and unordered; {@link #all} sorts. */
     private final Map<String, Entry<T>> objects = new HashMap<>();
-    /** Names by key; only looked up in. */
+    /** Object names by key. Used only for lookups, so its order does not matter. */
     private final Map<String, Set<String>> index = new HashMap<>();
 
     private final boolean clusterWide;
     private String floor = "0";
 
-    /** @param clusterWide whether to keep objects whole, by {@code namespace/name} */
+    /** @param clusterWide whether to keep untrimmed objects, keyed by {@code namespace/name} */
     InformerCache(boolean clusterWide) {
         this.clusterWide = clusterWide;
     }
@@ -49,7 +48,7 @@ final class InformerCache<T extends HasMetadata> {
         return Optional.ofNullable(known(name));
     }
 
-    /** The objects that have at least one of the keys, by name. */
+    /** Returns the objects that have at least one of the keys, sorted by name. */
     List<T> find(Collection<String> keys) {
         Set<String> names = Set.of();
         for (String key : keys) {
@@ -64,7 +63,7 @@ final class InformerCache<T extends HasMetadata> {
         return known(names, Set.of());
     }
 
-    /** The objects that have all of the keys, by name; of no keys, none. */
+    /** Returns the objects that have all of the keys, sorted by name. Empty if no key is given. */
     List<T> findAll(Collection<String> keys) {
         Set<String> fewest = null;
         for (String key : keys) {
@@ -78,7 +77,7 @@ final class InformerCache<T extends HasMetadata> {
         return new TreeMap<>(objects).values().stream().map(Entry::object).toList();
     }
 
-    /** Those of these objects that have all of the keys. */
+    /** Returns the named objects that have all of the keys. */
     private List<T> known(Set<String> names, Collection<String> keys) {
         List<T> found = new ArrayList<>(names.size());
         for (String name : names) {
@@ -96,9 +95,9 @@ final class InformerCache<T extends HasMetadata> {
     }
 
     /**
-     * Takes in a state of an object.
+     * Stores an object unless the cached state is at least as new.
      *
-     * @return the keys of the listeners to notify; empty if nothing has changed
+     * @return the keys whose listeners must be notified; empty if nothing changed
      */
     Set<String> offer(T object) {
         String name = name(object);
@@ -124,7 +123,7 @@ final class InformerCache<T extends HasMetadata> {
         return touched;
     }
 
-    /** Takes in that an object is gone; {@code last} carries the resourceVersion of its end. */
+    /** Removes a deleted object. {@code last} carries the resourceVersion of the deletion. */
     Set<String> remove(T last) {
         String name = name(last);
         Entry<T> known = objects.get(name);
@@ -140,7 +139,7 @@ final class InformerCache<T extends HasMetadata> {
         return known.keys();
     }
 
-    /** Takes in a whole listing; what was written after it stays. */
+    /** Replaces the content with a listing, but keeps objects that were written after the listing. */
     Set<String> replace(Listing<T> listing) {
         Set<String> touched = new TreeSet<>();
         Set<String> listed = new TreeSet<>();
@@ -170,14 +169,14 @@ final class InformerCache<T extends HasMetadata> {
         }
     }
 
-    /** An object that is unknown now and older than the newest end of any other must not rise again. */
+    /** Records the latest deletion, so that a stale update cannot bring a deleted object back. */
     private void raiseFloor(String version) {
         if (newer(version, floor)) {
             floor = version;
         }
     }
 
-    /** Versions that are no numbers cannot be compared; the later news wins then. */
+    /** Compares resource versions. Non-numeric versions have no order, so the later update wins. */
     static boolean newer(String version, String than) {
         if (version == null || than == null) {
             return true;

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Who wants to hear of objects with which {@link ObjectKeys}. A thousand listeners cost an event only as much as those
- * who may want it.
+ * A registry of listeners, indexed by {@link ObjectKeys}. The cost of an event depends only on the listeners that may
+ * match it, not on their total number.
  *
  * <p>Not thread-safe.
  */
 final class InformerListeners {
-    /** Heard for an event that touches the key it is kept under and all of {@code wanted}. */
+    /** A listener that fires when an event has the key under which it is stored and all keys in {@code wanted}. */
     private record Interest(Set<String> wanted, Runnable listener) {}
 
-    /** Only for look-ups; listeners are called in the order of their lists. */
+    /** Used only for lookups. Listeners are called in list order. */
     private final Map<String, List<Interest>> byKey = new HashMap<>();
 
     private final Map<Runnable, Set<String>> keysOf = new IdentityHashMap<>();
@@ -30,8 +30,8 @@ final class InformerListeners {
     }
 
     /**
-     * Adds a listener for events with all of the keys: stored under the key with the fewest other listeners, such as
-     * the app's name, not the team's.
+     * Adds a listener for events that have all of the keys. It is stored under the key with the fewest other listeners,
+     * such as the app's name rather than the team's.
      */
     void all(Collection<String> keys, Runnable listener) {
         String rarest = null;
@@ -54,7 +54,7 @@ final class InformerListeners {
         }
     }
 
-    /** Those who want to hear of an event that touched these keys, each once. */
+    /** Returns the distinct listeners that match an event with these keys. */
     Set<Runnable> of(Set<String> touched) {
         Set<Runnable> heard = new LinkedHashSet<>();
         if (!touched.isEmpty()) {

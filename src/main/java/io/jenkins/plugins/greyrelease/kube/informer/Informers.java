@@ -12,15 +12,18 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The shared caches of all clusters: releases that look at the same namespace look through the same watch, which ends
- * with the last of them.
+ * The shared caches of all clusters. Releases in the same namespace share one watch, which closes when the last of them
+ * no longer needs it.
  *
  * <p>Thread-safe.
  */
 public final class Informers {
     private final Scheduler scheduler;
     private final Ids ids;
-    /** By the cluster itself, not its name: its configuration may change while a release still uses the former one. */
+    /**
+     * Keyed by the cluster object rather than its name, because the configuration may change while a release still uses
+     * the old object.
+     */
     private final Map<Key, Shared> open = new HashMap<>();
 
     public Informers(Scheduler scheduler, Ids ids) {
@@ -29,13 +32,14 @@ public final class Informers {
     }
 
     /**
-     * The cache of this kind in this namespace, opened if nobody has it open. Each call asks for one {@link #release}.
+     * Returns the cache for a kind and namespace, and opens it on first use. Each call must be paired with one
+     * {@link #release}.
      */
     public <T extends HasMetadata> Reflector<T> acquire(Cluster cluster, Kind<T> kind, String namespace) {
         return acquire(cluster, kind, namespace, Selector.EVERYTHING);
     }
 
-    /** The same for objects with certain labels. */
+    /** Acquires the cache for the objects that match a label selector. */
     public <T extends HasMetadata> Reflector<T> acquire(
             Cluster cluster, Kind<T> kind, String namespace, LabelSelector selector) {
         Objects.requireNonNull(namespace, "namespace");
@@ -54,12 +58,12 @@ public final class Informers {
         return opened;
     }
 
-    /** Gives back what {@link #acquire} gave. */
+    /** Releases a cache returned by {@link #acquire}. */
     public void release(Cluster cluster, Kind<?> kind, String namespace) {
         release(cluster, kind, namespace, Selector.EVERYTHING);
     }
 
-    /** Gives back what {@link #acquire} gave for objects with certain labels. */
+    /** Releases a cache that {@link #acquire} returned for a label selector. */
     public void release(Cluster cluster, Kind<?> kind, String namespace, LabelSelector selector) {
         Shared last;
         synchronized (this) {

@@ -15,12 +15,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Under which keys a cache finds an object, so that a reader of ten objects does not walk over ten thousand. */
+/** The index keys of cached objects. They let a reader find ten objects without scanning ten thousand. */
 public final class ObjectKeys {
     /** ReplicaSets that a release has parked, without labels of their own. */
     public static final String PARKED = "parked";
 
-    /** For listeners who want to hear of every object; nothing is found by it. */
+    /** A key for listeners that need every event. It is not used for lookups. */
     public static final String EVERY = "every";
 
     private static final String PARKED_MARK = "grey-release/parked";
@@ -37,22 +37,22 @@ public final class ObjectKeys {
         return "label:" + key + "=" + value;
     }
 
-    /** Objects that name the owner with this UID, as controller or not. */
+    /** Objects that have an owner reference with this UID, whether or not it is the controller. */
     public static String owner(String uid) {
         return "owner:" + uid;
     }
 
-    /** Those {@link #PARKED} whose pods have this label. */
+    /** {@link #PARKED} ReplicaSets whose pods have this label. */
     public static String parked(String key, String value) {
         return "parked:" + key + "=" + value;
     }
 
-    /** Services whose selector demands this label. */
+    /** Services whose selector requires this label. */
     public static String selects(String key, String value) {
         return "selects:" + key + "=" + value;
     }
 
-    /** Autoscalers that scale this. */
+    /** Autoscalers that target this workload. */
     public static String scales(String kind, String name) {
         return "scales:" + kind + "/" + name;
     }
@@ -83,7 +83,7 @@ public final class ObjectKeys {
         return keys;
     }
 
-    /** Whether a new state of an object surely has the keys of the one before, as after a change of its status. */
+    /** Whether an update is certain to leave an object's keys unchanged, as a status update does. */
     static boolean stay(HasMetadata before, HasMetadata after) {
         ObjectMeta was = before.getMetadata();
         ObjectMeta is = after.getMetadata();

@@ -25,16 +25,16 @@ import java.util.function.Consumer;
 import java.util.logging.Level;
 
 /**
- * Keeps a cache of one kind in one namespace by list and watch: lists again after 410, tries again with back-off when
- * the connection fails, tells readers when something of theirs has changed.
+ * Maintains a cache of one kind in one namespace with list and watch. It relists after a 410, retries with backoff when
+ * the connection fails, and notifies listeners of matching changes.
  *
- * <p>Threads: all methods from any thread. Listeners are called on the threads of the cluster's callbacks and must
- * only note that there is news.
+ * <p>Methods may be called from any thread. Listeners run on the cluster's callback threads and must only record that
+ * something changed.
  */
 public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private static final Duration FIRST_RETRY = Duration.ofMillis(200);
     private static final Duration LONGEST_RETRY = Duration.ofSeconds(30);
-    /** Until a kind is asked for again that the server has never served: somebody may install it. */
+    /** The retry interval for a kind that the server has never served. Its CRD may be installed later. */
     private static final Duration ABSENT_RETRY = Duration.ofMinutes(1);
 
     private static final String NEVER_LISTED = "0";
@@ -63,15 +63,15 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private Watch watch;
 
     /**
-     * @param namespace null for the whole cluster. Such a cache serves drains: it keeps whole objects, and after a lost
-     *     watch it lists again, so that {@link #problem} is not empty until the cache is current
-     * @param ids randomness for the back-off
+     * @param namespace null for the whole cluster. A cluster-wide cache is used for drains. It keeps untrimmed objects
+     *     and relists after a lost watch, so that {@link #problem} is not empty until the cache is current.
+     * @param ids the source of jitter for the backoff
      */
     public Reflector(Cluster cluster, Kind<T> kind, String namespace, Scheduler scheduler, Ids ids) {
         this(cluster, kind, namespace, Selector.EVERYTHING, scheduler, ids);
     }
 
-    /** One of objects with certain labels. */
+    /** Creates a reflector for the objects that match a label selector. */
     Reflector(Cluster cluster, Kind<T> kind, String namespace, LabelSelector selector, Scheduler scheduler, Ids ids) {
         this.cluster = cluster;
         this.kind = kind;
@@ -82,7 +82,6 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         this.backoff = new Backoff(ids, FIRST_RETRY, LONGEST_RETRY);
     }
 
-    /** Begins to list and watch. */
     public void start() {
         relist();
     }
@@ -92,37 +91,38 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         return synced;
     }
 
-    /** Monotonic time since when neither list nor watch works; empty while they do. */
+    /** Returns the monotonic time since which list and watch have been failing, or empty if they work. */
     public synchronized Optional<Duration> unreachableSince() {
         return Optional.ofNullable(failingSince);
     }
 
-    /** The last failure, while it lasts. */
+    /** Returns the last failure, until the connection recovers. */
     public synchronized Optional<KubeException> problem() {
         return Optional.ofNullable(problem);
     }
 
-    /** The cached object of this name. */
     public synchronized Optional<T> get(String name) {
         return cache.get(name);
     }
 
-    /** Cached objects that have at least one of these {@link ObjectKeys}, by name. */
+    /** Returns the cached objects that have at least one of these {@link ObjectKeys}, sorted by name. */
     public synchronized List<T> find(Collection<String> keys) {
         return cache.find(keys);
     }
 
-    /** Cached objects that have all of these {@link ObjectKeys}, by name; of no keys, none. */
+    /**
+     * Returns the cached objects that have all of these {@link ObjectKeys}, sorted by name. Empty if no key is given.
+     */
     public synchronized List<T> findAll(Collection<String> keys) {
         return cache.findAll(keys);
     }
 
-    /** All cached objects, by name. */
+    /** Returns all cached objects, sorted by name. */
     public synchronized List<T> all() {
         return cache.all();
     }
 
-    /** What a write of ours answered: known at once, older events do not undo it. */
+    /** Caches the result of our own write immediately. Older events do not undo it. */
     public void written(T object) {
         Set<String> touched;
         synchronized (this) {
@@ -131,27 +131,29 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         tell(touched);
     }
 
-    /** Calls {@code listener} whenever an object with one of the keys appears, changes or goes. */
+    /** Calls {@code listener} whenever an object with any of the keys is added, changed or deleted. */
     public synchronized void listen(Collection<String> keys, Runnable listener) {
         listeners.any(keys, listener);
     }
 
-    /** Calls {@code listener} whenever an object with all of the keys appears, changes or goes. */
+    /** Calls {@code listener} whenever an object with all of the keys is added, changed or deleted. */
     public synchronized void listenAll(Collection<String> keys, Runnable listener) {
         listeners.all(keys, listener);
     }
 
-    /** Calls {@code listener} when the first listing has come, the connection fails, or works again. */
+    /** Calls {@code listener} when the first listing arrives and when the connection fails or recovers. */
     public synchronized void listenState(Runnable listener) {
         stateListeners.add(listener);
     }
 
-    /** Passes every listed object and every event to {@code seen}, also states that the cache has since replaced. */
+    /**
+     * Passes every listed object and every event to {@code seen}, including states that are older than the cached one.
+     */
     public void observe(Consumer<T> seen) {
         observer = seen;
     }
 
-    /** Forgets a listener of {@link #listen}, {@link #listenAll} and {@link #listenState}. */
+    /** Removes a listener added by {@link #listen}, {@link #listenAll} or {@link #listenState}. */
     public synchronized void forget(Runnable listener) {
         stateListeners.remove(listener);
         listeners.forget(listener);
@@ -228,7 +230,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     }
 
     private void failed(int mine, KubeException cause, boolean list) {
-        // what every API server serves is never gone: then somebody on the way answered, such as a proxy
+        // a built-in kind is always served, so its 404 must come from an intermediary such as a proxy
         boolean absent = cause.reason() == Reason.NOT_FOUND && !kind.everywhere();
         Duration delay;
         synchronized (this) {
@@ -239,7 +241,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
             watch = null;
             problem = cause;
             if (openedAt != null && scheduler.elapsed().minus(openedAt).compareTo(LONGEST_RETRY) > 0) {
-                // it held for a while, until its time was over: that begins no row of failures
+                // the watch stayed open for a while and then timed out, which does not count as a consecutive failure
                 backoff.reset();
             }
             openedAt = null;
@@ -293,7 +295,8 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                     return;
                 }
                 back = failingSince != null;
-                // what it takes now it may drop at once: the back-off goes on until it tells something
+                // the server may drop the watch right after accepting it, so the backoff is reset only by an event or
+                // bookmark
                 failingSince = null;
                 problem = null;
                 openedAt = scheduler.elapsed();

@@ -1,2 +1,2 @@
-/** Caches of a cluster that several readers share, kept by list and watch. */
+/** Shared caches of cluster objects, maintained with list and watch. */
 package io.jenkins.plugins.greyrelease.kube.informer;

@@ -16,9 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Lists of APIs that compute their answers. The answers are those of the real code, byte for byte: the storage and the
- * API group of metrics-server 0.8.1, and the API server of custom-metrics-apiserver 1.36.0, on which adapters are
- * built.
+ * Tests lists from APIs that compute their responses. The responses are byte-for-byte output of the real code: the
+ * storage and API group of metrics-server 0.8.1, and the API server of custom-metrics-apiserver 1.36.0, on which
+ * adapters are built.
  */
 class ComputedListsTest {
     private static final String POD_METRICS = """
@@ -81,7 +81,7 @@ class ComputedListsTest {
                 .returns("1500m", each -> each.get("value"));
     }
 
-    /** A watch could not go on from it: some change would never be heard of. */
+    /** Without a resourceVersion, a watch could not continue from the list and might miss changes. */
     @Test
     void aListOfStoredObjectsNeedsItsVersion() {
         server.then(200, "{\"kind\":\"PodList\",\"apiVersion\":\"v1\",\"metadata\":{},\"items\":[]}");

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Watches of the real client, byte for byte. */
+/** Tests the real client's watches at the wire level. */
 class EventStreamTest {
     private volatile String token = "t-first";
     private final ScriptedServer server = new ScriptedServer(() -> token);

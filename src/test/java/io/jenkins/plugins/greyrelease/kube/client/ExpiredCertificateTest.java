@@ -10,7 +10,7 @@ import java.time.Instant;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 
-/** An expired certificate is said in words that tell whose it is. */
+/** Tests that the error for an expired certificate states whether it is the client's or the server's. */
 class ExpiredCertificateTest {
     @Test
     void ofTheServerAsJavaReportsIt() {
@@ -30,7 +30,7 @@ class ExpiredCertificateTest {
         assertThat(ExpiredCertificate.ours("no certificate")).isEmpty();
     }
 
-    /** PEM text of a certificate that is valid from nine days ago for so many days. */
+    /** Returns a PEM certificate that became valid nine days ago and lasts for the given number of days. */
     private static String made(int days) {
         Instant begins = Instant.now().minus(Duration.ofDays(9));
         return OwnCertificates.named("ours")

@@ -46,7 +46,7 @@ class FieldOwnersTest {
         return (ArrayNode) json("[" + String.join(",", entries) + "]");
     }
 
-    /** Names of items hold quotes themselves. */
+    /** Converts single quotes to JSON quotes, and escapes the quotes inside list item keys. */
     private static JsonNode json(String text) throws IOException {
         String quoted =
                 text.replace("\"name\":\"cart\"", "\\\"name\\\":\\\"cart\\\"").replace('\'', '"');

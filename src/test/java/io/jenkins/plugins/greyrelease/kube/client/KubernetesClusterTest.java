@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Calls of the real client, word for word. */
+/** Tests the real client's calls at the wire level. */
 class KubernetesClusterTest {
     private static final ConfigMap ONE = new ConfigMapBuilder()
             .withNewMetadata()
@@ -114,7 +114,7 @@ class KubernetesClusterTest {
                 .contains("\"b\":\"test\"");
     }
 
-    /** A 422 means "look again" only where the patch tests something itself. */
+    /** A 422 is a conflict only if the patch itself has a precondition. */
     @Test
     void aRefusedUpdateIsNoConflictBecauseAValueIsCalledTest() {
         server.then(422, status(422, "Invalid", "no"));
@@ -240,7 +240,7 @@ class KubernetesClusterTest {
         assertThat(proxy.passing()).isTrue();
         assertThat(proxy).hasMessageContaining("404 page not found (not the API server's own answer");
         assertThat(refusal(one()).reason()).isEqualTo(Reason.NOT_FOUND);
-        // what is not installed is answered like this by API servers too
+        // API servers also respond like this for a kind that is not installed
         assertThat(refusal(server.cluster().list(Kind.SCALED_OBJECT, "shop", Selector.EVERYTHING))
                         .reason())
                 .isEqualTo(Reason.NOT_FOUND);
@@ -302,7 +302,7 @@ class KubernetesClusterTest {
         server.then(exchange -> asked.countDown());
         CompletableFuture<ConfigMap> call = one();
         assertThat(asked.await(LastResort.MINUTES, TimeUnit.MINUTES)).isTrue();
-        // OkHttp names a thread after the server for as long as it reads from it
+        // OkHttp names a thread after the server while it reads from that server
         var threads = Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().contains(server.url()))
                 .toList();

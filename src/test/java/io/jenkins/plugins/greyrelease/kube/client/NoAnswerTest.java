@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A server that takes requests and says nothing. */
+/** Tests against a server that accepts requests but never responds. */
 class NoAnswerTest {
     private static final Duration SHORT = Duration.ofMillis(300);
 
@@ -39,7 +39,10 @@ class NoAnswerTest {
         server.close();
     }
 
-    /** The client has to lose its patience after the request has come, however long that takes on a busy machine. */
+    /**
+     * The client must time out after the request has arrived, so the timeout is increased until that happens on a busy
+     * machine.
+     */
     @Test
     void aWriteWithoutAnswerMayHaveBeenDoneAndIsSentOnce() {
         for (Duration longer = SHORT.multipliedBy(4); !takesAWriteAndSaysNothing(); longer = longer.multipliedBy(4)) {

@@ -14,7 +14,9 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A kept connection that breaks after a call was sent: was it done? */
+/**
+ * Tests a pooled connection that breaks after a request was sent, when the client cannot know whether it was applied.
+ */
 class NoRetryWritesTest {
     private final ScriptedServer server = new ScriptedServer(() -> "t");
 

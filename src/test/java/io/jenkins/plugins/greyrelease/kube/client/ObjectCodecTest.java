@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ObjectCodecTest {
 
-    /** 504 is the mode 0770; the models' own reading made 4 of it, and other numbers of 40 of the 512 modes. */
+    /** fabric8's own deserializer reads 504 (mode 0770) as 4, and misreads 40 of the 512 modes. */
     @Test
     void everyFileModeIsReadAndWrittenAsItCame() throws IOException {
         for (int mode : IntStream.rangeClosed(0, 0777).toArray()) {

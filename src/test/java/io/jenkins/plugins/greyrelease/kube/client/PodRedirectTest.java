@@ -12,8 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Requests to pods. An API server passes a pod's redirect to another host on as it is, and the header {@code Host} as
- * it came: see {@code rewriteURL} and {@code UseLocationHost} in Kubernetes' package {@code util/proxy}.
+ * Tests requests proxied to pods. An API server forwards both the {@code Host} header and a pod's redirect to another
+ * host unchanged. See {@code rewriteURL} and {@code UseLocationHost} in the Kubernetes package {@code util/proxy}.
  */
 class PodRedirectTest {
     private static final PodRequest PROBE = new PodRequest(

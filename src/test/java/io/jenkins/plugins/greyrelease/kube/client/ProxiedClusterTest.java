@@ -21,7 +21,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
-/** A kubeconfig whose {@code proxy-url} has a user and a password. */
+/** Tests a kubeconfig whose {@code proxy-url} has a username and password. */
 class ProxiedClusterTest {
     private final Queue<String> seen = new ConcurrentLinkedQueue<>();
 

@@ -38,7 +38,7 @@ class ReadLimitTest {
         end(1, true);
         sent.clear();
         submit(0, ReadLimit.SHARED);
-        for (int i = 0; i < 20; i++) { // all sent at once, so they count as one
+        for (int i = 0; i < 20; i++) { // these requests were sent together, so the limit is halved only once
             limit.refused(Optional.of(Duration.ofSeconds(3)));
         }
         IntStream.range(0, ReadLimit.SHARED).forEach(each -> limit.ended());

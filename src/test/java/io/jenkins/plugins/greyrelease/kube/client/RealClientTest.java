@@ -36,7 +36,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The client on a real API server: TLS, certificates, HTTP/2, long lists. */
+/** Tests the client against a real API server: TLS, certificates, HTTP/2 and long lists. */
 @OnRealClusters
 class RealClientTest {
     private final RealClusters real = new RealClusters();
@@ -81,7 +81,7 @@ class RealClientTest {
         assertThat(connections() - before).as("new connections").isLessThan(5);
     }
 
-    /** Connections of this process to the API server, as the kernel counts them. */
+    /** Counts the connections to the API server in the kernel's TCP tables. */
     private int connections() throws Exception {
         int port = URI.create(endpoint(name).connection().server()).getPort();
         String suffix = String.format(":%04X", port);
@@ -89,7 +89,7 @@ class RealClientTest {
         for (String table : List.of("/proc/self/net/tcp", "/proc/self/net/tcp6")) {
             for (String line : Files.readAllLines(Path.of(table))) {
                 String[] words = line.trim().split("\\s+");
-                // 01: established; those of other processes count too, so a few may come and go meanwhile
+                // 01 means established; other processes' connections are included, so the count may vary slightly
                 if (words.length > 3 && words[2].endsWith(suffix) && words[3].equals("01")) {
                     count++;
                 }
@@ -143,7 +143,7 @@ class RealClientTest {
         }
         made.forEach(RealClusters::answer);
 
-        // and the one that every namespace has
+        // plus the ConfigMap that every namespace has
         assertThat(answer(cluster.list(Kind.CONFIG_MAP, namespace, Selector.EVERYTHING))
                         .items())
                 .extracting(each -> each.getMetadata().getName())

@@ -36,12 +36,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An API server that refuses HTTP/2 streams, as it does beyond its limit and while it closes a connection. */
+/**
+ * Tests against an API server that refuses HTTP/2 streams, as it does beyond its limit and while it closes a
+ * connection.
+ */
 class RefusedStreamTest {
     private static final int REFUSED_STREAM = 7;
     private static final int PROTOCOL_ERROR = 1;
     private static final int INTERNAL_ERROR = 2;
-    /** What {@code k8s.io/apiserver/pkg/server/secure_serving.go} allows on one connection. */
+    /** The streams per connection that {@code k8s.io/apiserver/pkg/server/secure_serving.go} allows. */
     private static final int SERVERS_STREAMS = 100;
 
     private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
@@ -99,7 +102,7 @@ class RefusedStreamTest {
 
     @Test
     void writesAndWatchesTogetherStayBelowTheLimitOfAConnection() throws Exception {
-        get(createdAtOnce()); // so that the others find a connection
+        get(createdAtOnce()); // open a connection first, so that the following calls can reuse it
         CountDownLatch arrived = new CountDownLatch(60 + 50);
         server.setDispatcher(new Dispatcher() {
             @Override
@@ -133,7 +136,7 @@ class RefusedStreamTest {
         assertThat(placesOnTheirConnections()).endsWith(2 * SERVERS_STREAMS - 1);
     }
 
-    /** For each request so far, how many its connection carried before it. */
+    /** For each request so far, the number of earlier requests on the same connection. */
     private List<Integer> placesOnTheirConnections() throws InterruptedException {
         List<Integer> places = new ArrayList<>();
         while (places.size() < server.getRequestCount()) {
@@ -179,7 +182,7 @@ class RefusedStreamTest {
     private record Ended(CompletableFuture<Void> ended) implements WatchListener<ConfigMap> {
         @Override
         public void opened() {
-            // only the end counts
+            // these tests wait only for the end of the watch
         }
 
         @Override

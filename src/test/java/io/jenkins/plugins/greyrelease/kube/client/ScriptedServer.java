@@ -25,14 +25,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** A server that says what it is told to, and a client in front of it. */
+/** An HTTP server with scripted responses, and a real client connected to it. */
 final class ScriptedServer implements AutoCloseable {
-    /** One answer. */
+    /** One scripted response. */
     interface Answer {
         void give(HttpExchange exchange) throws IOException;
     }
 
-    /** What came. */
+    /** A recorded request. */
     record Request(String line, String authorization, String agent, String contentType, String body) {}
 
     private static final Duration LONG = Duration.ofMinutes(LastResort.MINUTES);
@@ -45,12 +45,12 @@ final class ScriptedServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    /** @param token asked for each login */
+    /** @param token called whenever the client reads its credentials */
     ScriptedServer(Supplier<String> token) {
         this(token, new ApiTimeouts(LONG, LONG));
     }
 
-    /** @param patience how long the client waits for an answer */
+    /** @param patience the client's response timeouts */
     ScriptedServer(Supplier<String> token, ApiTimeouts patience) {
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -84,7 +84,6 @@ final class ScriptedServer implements AutoCloseable {
         return this;
     }
 
-    /** The last request that came. */
     Request last() {
         return requests.stream().reduce((a, b) -> b).orElseThrow();
     }

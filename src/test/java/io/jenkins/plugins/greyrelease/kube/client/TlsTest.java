@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Who is trusted, and how a client certificate proves who we are. */
+/** Tests server verification and authentication with a client certificate. */
 class TlsTest {
     private static HeldCertificate server;
     private static HeldCertificate client;

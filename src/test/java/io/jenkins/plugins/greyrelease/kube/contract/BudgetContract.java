@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What disruption budgets are counted to, and what they refuse. Does not check: what becomes of an evicted pod. */
+/**
+ * The contract for PodDisruptionBudgets: their status and the evictions that they reject. It does not cover what
+ * happens to an evicted pod.
+ */
 interface BudgetContract extends Port {
 
     @Test

@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.kube.contract;
 
 /**
- * What every implementation of the port keeps, simulated or real: the named behaviours that releases rely on.
+ * The behaviours that releases rely on, which every cluster implementation must have, simulated or real.
  *
- * <p>Does not check: what happens when the network or the server fails.
+ * <p>It does not cover network or server failures.
  */
 abstract class ClusterContract
         implements WriteContract,

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of deletes and evictions. */
+/** The contract for deletes and evictions. */
 interface DeletionContract extends Port {
 
     @Test
@@ -94,7 +94,7 @@ interface DeletionContract extends Port {
 
     @Test
     default void anEvictionThatTheBudgetForbidsIsToBeTriedLater() {
-        // slow to be ready: else the evicted one is replaced before the second is asked for
+        // use slow pods, so that the evicted pod is not replaced before the second eviction
         createReady(slow("cart"));
         answer(cluster()
                 .create(

@@ -20,17 +20,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A Deployment with every field of a pod template that a cluster takes. Which fields there are, say the classes that
- * Kubernetes makes of its own API description; which of them do not go together, the cluster: what it refuses is left
- * out, until it takes the rest. No model of ours or of fabric8 is between the test and the cluster.
+ * Creates a Deployment with every pod template field that a cluster accepts. The fields come from the classes that
+ * Kubernetes generates from its API description. Fields that the cluster rejects are removed until it accepts the rest.
+ * Neither this project's nor fabric8's typed models are involved.
  */
 public final class EveryField {
-    /** Deployments as they travel, without a model that could lose something. */
+    /** Deployments as raw JSON, without a model that could drop a field. */
     public static final Kind<GenericKubernetesResource> DEPLOYMENT =
             new Kind<>(GenericKubernetesResource.class, "apps", "v1", "Deployment", "deployments", true);
 
     private static final String MODELS = "io.kubernetes.client.openapi.models.";
-    /** Of these only one field may be there: in a list there is an item for each, elsewhere each has its turn. */
+    /**
+     * Union types, in which only one field may be set. A list gets one item per field. Elsewhere, the turn selects the
+     * field.
+     */
     private static final List<String> ONE_OF = List.of(
             "V1Volume",
             "V1VolumeProjection",
@@ -41,7 +44,7 @@ public final class EveryField {
             "V1LifecycleHandler",
             "V1Probe",
             "V1PodResourceClaim");
-    /** Those stand beside the one. */
+    /** Fields that are set in addition to the one union field. */
     private static final List<String> BESIDE = List.of(
             "name",
             "path",
@@ -53,7 +56,10 @@ public final class EveryField {
             "successThreshold",
             "terminationGracePeriodSeconds",
             "timeoutSeconds");
-    /** What is for claims that are there already, what a server writes, and Windows, where little else may be set. */
+    /**
+     * Omitted fields: those for existing claims, those that the server writes, and the Windows options, which exclude
+     * most others.
+     */
     private static final List<String> LEFT_OUT =
             List.of("dataSource", "dataSourceRef", "volumeName", "managedFields", "windowsOptions");
     /** 0770: a mode that fabric8's models misread. */
@@ -72,9 +78,9 @@ public final class EveryField {
     }
 
     /**
-     * Makes one that wants no pods.
+     * Creates the Deployment with zero replicas.
      *
-     * @param turn which of those fields is there of which only one may be, where they are in no list
+     * @param turn selects the field of each union type that is not in a list
      */
     public static GenericKubernetesResource create(Cluster cluster, String namespace, String name, int turn) {
         Map<String, Object> spec = spec(name, turn);
@@ -98,7 +104,7 @@ public final class EveryField {
         throw new AssertionError("still refused after " + ROUNDS + " fields were left out");
     }
 
-    /** How many values there are in a tree. */
+    /** Counts the leaf values in a tree. */
     public static int size(Object tree) {
         if (tree instanceof Map<?, ?> map) {
             return map.values().stream().mapToInt(EveryField::size).sum();
@@ -113,7 +119,7 @@ public final class EveryField {
         Map<String, Object> template = new LinkedHashMap<>();
         template.put("metadata", new LinkedHashMap<>(Map.of("labels", labels, "annotations", Map.of("note", "1.10"))));
         Map<String, Object> pod = new EveryField(turn).object(model("V1PodSpec"));
-        // a template has none: they are added to pods that run
+        // a template cannot have ephemeral containers; they are added only to running pods
         pod.remove("ephemeralContainers");
         template.put("spec", pod);
         Map<String, Object> spec = new LinkedHashMap<>();
@@ -124,7 +130,8 @@ public final class EveryField {
     }
 
     /**
-     * Leaves out the first thing that was refused; others may have been refused for it. Tells whether there was one.
+     * Removes only the first rejected field, because it may have caused the other errors. Returns whether a field was
+     * removed.
      */
     private static boolean without(Map<String, Object> spec, String refusal) {
         Matcher refused = REFUSED.matcher(refusal);
@@ -139,7 +146,9 @@ public final class EveryField {
         return remove(spec, path.subList(1, missing ? path.size() - 1 : path.size()));
     }
 
-    /** Takes what a path names away, or what it must mean: the API names some fields below a neighbour of theirs. */
+    /**
+     * Removes the field at a path, or the closest match, because the API reports some fields under a sibling's path.
+     */
     private static boolean remove(Object from, List<String> path) {
         List<Object> way = new ArrayList<>(List.of(from));
         for (String step : path.subList(0, path.size() - 1)) {
@@ -195,7 +204,7 @@ public final class EveryField {
                 : List.of();
     }
 
-    /** @param one the only field of its choice; null where there is none */
+    /** @param one the union field to set; null if the model is not a union type */
     private Map<String, Object> object(Class<?> model, Field one) {
         Map<String, Object> object = new LinkedHashMap<>();
         for (Field field : fields(model)) {

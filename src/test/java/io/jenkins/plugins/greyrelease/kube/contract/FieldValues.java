@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.kube.contract;
 
 import java.util.Map;
 
-/** Texts that the API takes in a field; those of {@link EveryField} that have rules of their own. */
+/** Valid string values for the fields in {@link EveryField} that have their own validation rules. */
 final class FieldValues {
     private static final Map<String, String> OF_MODEL = Map.ofEntries(
             Map.entry("V1Toleration.operator", "Equal"),
@@ -35,7 +35,7 @@ final class FieldValues {
             Map.entry("V1PodDNSConfig.nameservers", "10.0.0.2"),
             Map.entry("V1HostPathVolumeSource.type", "Directory"),
             Map.entry("V1EmptyDirVolumeSource.medium", "Memory"),
-            // the volume of the source emptyDir: see EveryField
+            // the name that EveryField gives the emptyDir volume
             Map.entry("V1VolumeMount.name", "emptydir"),
             Map.entry("V1VolumeMount.recursiveReadOnly", "Disabled"),
             Map.entry("V1VolumeMount.mountPropagation", "HostToContainer"),
@@ -61,7 +61,7 @@ final class FieldValues {
 
     private FieldValues() {}
 
-    /** Another one for each number, where the API does not say which there are. */
+    /** Returns a field's value. It is distinct for each number, unless the field has a fixed value. */
     static String text(String model, String field, int number) {
         String known = OF_MODEL.get(model + "." + field);
         if (known != null) {

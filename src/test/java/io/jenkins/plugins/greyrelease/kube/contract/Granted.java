@@ -20,42 +20,41 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The rights of a ClusterRole in {@code examples/rbac}, and what is done with them. A simulated cluster that was handed
- * to {@link #in} lets us do that and nothing else. A test class does everything there that the role is for, sees it end
- * well, so that nothing is missing, and asks in the end with {@link #assertAllOfItIsNeeded} that nothing is
- * superfluous.
+ * Grants the permissions of a ClusterRole in {@code examples/rbac} and records their use. A simulated cluster passed to
+ * {@link #in} allows only those permissions. A test performs everything that the role is for, and its success shows
+ * that no permission is missing. It then calls {@link #assertAllOfItIsNeeded} to show that none is superfluous.
  *
- * <p>Does not check: whether every call that main code could make was made.
+ * <p>This does not prove that the test made every call that the product code can make.
  */
 public final class Granted {
     private static final Path FOLDER = Path.of("examples/rbac");
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
 
-    /** Rights that nobody uses in a test, and why they are there all the same. */
+    /** Permissions that no test uses, each with the reason why it is granted anyway. */
     private static final Map<String, String> NOT_SEEN = Map.of();
 
-    /** What is asked for and done without where it is refused. */
+    /** Permissions that the code tries but can work without. */
     private static final Set<String> OPTIONAL = Set.of("list limitranges.");
 
     private final List<PolicyRule> rules;
     private final SortedSet<String> used = new TreeSet<>();
 
-    /** @param files in {@code examples/rbac}; their roles are granted together */
+    /** @param files files in {@code examples/rbac} whose roles are granted together */
     public Granted(String... files) {
         this.rules =
                 Stream.of(files).flatMap(file -> role(file).getRules().stream()).toList();
     }
 
-    /** Two roles that are used together. */
+    /** Grants two roles together. */
     public Granted(String file, String other) {
         this.rules = new ArrayList<>(role(file).getRules());
         rules.addAll(role(other).getRules());
     }
 
-    /** The ClusterRole of a file of the examples. */
+    /** Reads the ClusterRole from an example file. */
     public static ClusterRole role(String file) {
         try {
-            // what follows binds it
+            // any further documents only bind the role
             String[] documents = Files.readString(FOLDER.resolve(file)).split("\n---\n");
             return YAML.unmarshal(documents[0], ClusterRole.class);
         } catch (IOException e) {
@@ -63,7 +62,7 @@ public final class Granted {
         }
     }
 
-    /** {@code verb resource.group}, one for each verb of each resource. */
+    /** Returns one {@code verb resource.group} entry for each verb of each resource. */
     public static SortedSet<String> listed(List<PolicyRule> rules) {
         SortedSet<String> all = new TreeSet<>();
         for (PolicyRule rule : rules) {
@@ -77,9 +76,9 @@ public final class Granted {
     }
 
     /**
-     * From now on we have these rights in the cluster, and no others.
+     * Restricts the client to these permissions in the cluster.
      *
-     * @param namespace or {@code Rbac.ANY}
+     * @param namespace a namespace, or {@code Rbac.ANY}
      */
     public Granted in(ApiServer server, String namespace) {
         server.rbac().grant(SimulatedClusterPort.WHO, namespace, rules);
@@ -91,7 +90,7 @@ public final class Granted {
         return this;
     }
 
-    /** All that was granted was used, and nothing else asked for. */
+    /** Asserts that every granted permission was used and no other was requested. */
     public void assertAllOfItIsNeeded() {
         SortedSet<String> needed = new TreeSet<>(used);
         needed.addAll(NOT_SEEN.keySet());

@@ -24,10 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What comes of {@code hpaPolicy}: whether a server's defaults and ways of writing numbers look like changes. */
+/** The contract for {@code hpaPolicy}: a server's defaulting and quantity normalization must not look like changes. */
 interface HpaPolicyContract extends Port {
 
-    /** Every kind of metric, with amounts that servers write in another way than people do. */
+    /** Arguments with every kind of metric, and with quantities that the server normalizes. */
     private Map<String, Object> arguments() {
         return new HashMap<>(Map.of(
                 "app",

@@ -27,10 +27,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Jobs, what belongs to them, and what their containers write. */
+/** The contract for Jobs, their dependents and their container logs. */
 interface JobContract extends Port {
 
-    /** Whether containers really run, or as if they did: this image writes {@code one}, {@code two} and ends. */
+    /**
+     * Returns an image that logs {@code one} and {@code two} and then exits. Empty if the cluster neither runs nor
+     * simulates containers.
+     */
     default Optional<String> talkative() {
         return Optional.empty();
     }
@@ -188,7 +191,7 @@ interface JobContract extends Port {
                 .build();
     }
 
-    /** What a log told. */
+    /** Records a log stream. */
     final class Read implements LogListener {
         final List<String> lines = Collections.synchronizedList(new ArrayList<>());
         final List<Instant> times = Collections.synchronizedList(new ArrayList<>());

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Runs where real clusters are given; elsewhere the report says that there are none. One class at a time: some restart
- * what they all share, an API server or a controller-manager.
+ * Runs a test class only if real clusters are configured, and otherwise reports it as skipped. The classes run one at a
+ * time, because some restart a shared API server or controller-manager.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

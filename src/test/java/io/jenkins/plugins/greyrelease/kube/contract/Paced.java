@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Another scheduler's time, passing faster, for who waits half a minute where a test does not want to; or slower, for
- * who gives up after some seconds where the machine may need longer.
+ * Wraps a scheduler and scales its time. A faster pace shortens long waits in the code under test. A slower pace
+ * extends timeouts that a busy machine might exceed.
  */
 public record Paced(Scheduler inner, double pace) implements Scheduler {
     @Override

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a single pod that somebody changes. */
+/** The contract for modifying individual pods and executing commands in them. */
 interface PodContract extends Port {
 
     @Test

@@ -16,35 +16,35 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
-/** A port under test. What a contract does, it does through the port alone, in a namespace of its own. */
+/** The cluster implementation under test. A contract uses only the cluster interface, in a dedicated namespace. */
 interface Port {
-    /** The namespace of this test alone. */
+    /** The namespace dedicated to this test. */
     default String ns() {
         return "contract";
     }
 
     Cluster cluster();
 
-    /** Lets time pass until it holds; fails after a while. */
+    /** Advances time until the condition holds. Fails after a timeout. */
     void until(String what, BooleanSupplier holds);
 
-    /** Makes the server forget what is older than now, as etcd's compaction does. */
+    /** Makes the server discard its watch history, as etcd compaction does. */
     void forgetThePast();
 
-    /** Makes bookmarks come soon. */
+    /** Makes the server send bookmarks more often. */
     void hastenBookmarks();
 
-    /** Whether commands reach containers. */
+    /** Whether exec requests reach containers. */
     default boolean reachesContainers() {
         return true;
     }
 
-    /** Whether containers run programs. */
+    /** Whether containers run real programs. */
     default boolean runsPrograms() {
         return false;
     }
 
-    /** The answer to a call. */
+    /** Waits for a call and returns its result. */
     default <T> T answer(CompletableFuture<T> call) {
         until("an answer", call::isDone);
         Object[] outcome = new Object[2];
@@ -58,7 +58,7 @@ interface Port {
         return call.join();
     }
 
-    /** The refusal of a call; as a listener of the very future sees it. */
+    /** Waits for a call to fail, and returns the exception as a callback on that same future receives it. */
     default KubeException refusal(CompletableFuture<?> call) {
         until("an answer", call::isDone);
         Throwable[] seen = new Throwable[1];
@@ -77,7 +77,7 @@ interface Port {
         return answer(cluster().create(Kind.DEPLOYMENT, deployment, WriteOptions.FOR_REAL));
     }
 
-    /** Makes it, and waits until its three pods are ready. */
+    /** Creates the Deployment and waits until its three pods are ready. */
     default void createReady(Deployment deployment) {
         create(deployment);
         until(
@@ -92,7 +92,7 @@ interface Port {
                 cluster().get(Kind.DEPLOYMENT, ns(), deployment.getMetadata().getName()));
     }
 
-    /** Changes it as it is now: its controller writes too, so it is looked at again after a conflict. */
+    /** Updates the current Deployment. Rereads and retries after a conflict, because its controller also writes. */
     default Deployment update(Deployment deployment, UnaryOperator<DeploymentBuilder> change, WriteOptions options) {
         for (int tries = 1; ; tries++) {
             Deployment seen = read(deployment);
@@ -122,7 +122,7 @@ interface Port {
                 .build();
     }
 
-    /** Wants three pods, and waits for nobody to make them: it is paused. */
+    /** Builds a Deployment with three replicas. It is paused, so no pods are created. */
     default Deployment deployment(String name) {
         return new DeploymentBuilder()
                 .withNewMetadata()
@@ -155,12 +155,12 @@ interface Port {
                 .build();
     }
 
-    /** One that is not paused. */
+    /** Builds a Deployment that is not paused. */
     default Deployment running(String name) {
         return deployment(name).edit().editSpec().withPaused(null).endSpec().build();
     }
 
-    /** One whose pods are ready ten seconds after they run. */
+    /** Builds a Deployment whose pods become ready ten seconds after they start. */
     default Deployment slow(String name) {
         return running(name)
                 .edit()

@@ -27,8 +27,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 
 /**
- * The real clusters that this run was given: contexts {@code -Dgrey.contexts=a,b,c} of {@code -Dgrey.kubeconfig=FILE}.
- * What is made in them lies in namespaces of their own, which are deleted at the end.
+ * The real clusters for this test run: the contexts {@code -Dgrey.contexts=a,b,c} in {@code -Dgrey.kubeconfig=FILE}.
+ * Test objects are created in dedicated namespaces, which are deleted on close.
  */
 public final class RealClusters implements AutoCloseable {
     public static final String KUBECONFIG = "grey.kubeconfig";
@@ -48,21 +48,21 @@ public final class RealClusters implements AutoCloseable {
     private final List<String> namespaces = new ArrayList<>();
     private final KubernetesFleet own = client();
 
-    /** Their contexts, which name them too. */
+    /** The context names, which are also the cluster names. */
     public List<String> names() {
         return names;
     }
 
-    /** A client of its own for somebody who may do everything. */
+    /** Creates a new client with full permissions. */
     public KubernetesFleet client() {
         return client("");
     }
 
     /**
-     * A client of its own for somebody.
+     * Creates a new client for a user.
      *
-     * @param user what follows the cluster's name in the name of its context: a testbed has {@code -grey}, who may do
-     *     nothing until RBAC says so
+     * @param user the suffix of the user's context name; a testbed has {@code -grey}, which has no permissions until
+     *     RBAC grants them
      */
     public KubernetesFleet client(String user) {
         KubernetesFleet client = new KubernetesFleet(
@@ -73,7 +73,7 @@ public final class RealClusters implements AutoCloseable {
         return client;
     }
 
-    /** One of them, as the test itself reaches it. */
+    /** Returns a cluster through the test's own client. */
     public Cluster cluster(String name) {
         return own.fleet().members().stream()
                 .filter(member -> member.name().equals(name))
@@ -82,23 +82,23 @@ public final class RealClusters implements AutoCloseable {
                 .cluster();
     }
 
-    /** What a cluster runs, such as {@code v1.36.3}. */
+    /** Returns a cluster's Kubernetes version, such as {@code v1.36.3}. */
     public String version(String cluster) {
         return answer(own.about(cluster)).version();
     }
 
-    /** Time as it passes. */
+    /** Returns the real-time scheduler. */
     public LiveScheduler scheduler() {
         return scheduler;
     }
 
-    /** The testbed that the clusters are of, if they are of one on this machine. */
+    /** Returns the local testbed that runs the clusters, if there is one. */
     public Optional<Testbed> testbed() {
         Path state = kubeconfig.toAbsolutePath().getParent();
         return Files.isExecutable(state.resolve("testbed")) ? Optional.of(new Testbed(state)) : Optional.empty();
     }
 
-    /** A new namespace in these clusters, in which pods can be made. */
+    /** Creates a namespace in these clusters, and waits until pods can be created in it. */
     public String namespace(String prefix, List<String> clusters) {
         String name = prefix + "-" + new RandomIds().next(6);
         namespaces.add(name);
@@ -120,7 +120,7 @@ public final class RealClusters implements AutoCloseable {
         return name;
     }
 
-    /** Whether it is there. */
+    /** Whether the object exists. */
     public boolean has(Cluster cluster, Kind<?> kind, String namespace, String name) {
         try {
             answer(cluster.get(kind, namespace, name));
@@ -131,23 +131,23 @@ public final class RealClusters implements AutoCloseable {
         }
     }
 
-    /** The answer to a call, or its {@link KubeException}. */
+    /** Waits for a call and returns its result, or throws its {@link KubeException}. */
     public static <T> T answer(CompletableFuture<T> call) {
         return Waiting.join(call, "an answer");
     }
 
-    /** Lets some time pass. */
+    /** Waits for the given time. */
     public void pass(Duration time) {
         Duration end = scheduler.elapsed().plus(time);
         until("time to pass", () -> scheduler.elapsed().compareTo(end) >= 0, time.plus(LONGEST));
     }
 
-    /** Waits until it holds; fails after two minutes. */
+    /** Waits until the condition holds. Fails after two minutes. */
     public void until(String what, BooleanSupplier holds) {
         until(what, holds, LONGEST);
     }
 
-    /** Waits until it holds; fails after the longest. */
+    /** Waits until the condition holds. Fails after the given timeout. */
     public void until(String what, BooleanSupplier holds, Duration longest) {
         Waiting.until(scheduler, what, holds, longest);
     }

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
-/** The contract, on a real cluster with the real client in front; each behaviour in a namespace of its own. */
+/** Runs the contract against a real cluster through the real client. Each test has its own namespace. */
 @OnRealClusters
 class RealContractTest extends ClusterContract {
     private static RealClusters real;
@@ -45,7 +45,7 @@ class RealContractTest extends ClusterContract {
         real.until(what, holds);
     }
 
-    /** On a testbed they are processes of this machine; elsewhere nobody can pull the images of these tests. */
+    /** On a testbed, containers are local processes. Other clusters cannot pull the images of these tests. */
     @Override
     public boolean runsPrograms() {
         return real.testbed().isPresent();
@@ -69,7 +69,7 @@ class RealContractTest extends ClusterContract {
 
     @Override
     public void hastenBookmarks() {
-        // the API server sends them about once a minute, whatever we like
+        // the API server sends bookmarks about once a minute, and a client cannot change that
     }
 
     private boolean lists() {

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 
-/** Simulated clusters behind HTTP, and real clients in front of them, as time passes. */
+/** Serves simulated clusters over HTTP in real time, and creates real clients for them. */
 public final class Served implements AutoCloseable {
     private static final String TOKEN = "open-sesame";
 
@@ -33,10 +33,10 @@ public final class Served implements AutoCloseable {
     private final FleetSpec spec;
 
     /**
-     * Begins to serve.
+     * Starts the server.
      *
-     * @param time of the clusters
-     * @param pace simulated seconds in one
+     * @param time the clusters' virtual time
+     * @param pace simulated seconds per real second
      */
     public Served(List<SimulatedCluster> clusters, VirtualTime time, double pace) {
         spec = FleetSpec.simulated(clusters.stream().map(SimulatedCluster::name).toList());
@@ -47,12 +47,12 @@ public final class Served implements AutoCloseable {
         }
     }
 
-    /** A client of its own for somebody. */
+    /** Creates a new client. */
     public KubernetesFleet client() {
         return kept(new KubernetesFleet(spec, this::login, scheduler));
     }
 
-    /** A client that waits for an answer for as long as a busy machine may need. */
+    /** Creates a client with timeouts that are long enough for a busy machine. */
     public KubernetesFleet patientClient() {
         Duration longest = Duration.ofMinutes(LastResort.MINUTES);
         return kept(new KubernetesFleet(spec, this::login, scheduler, new ApiTimeouts(longest, longest)));
@@ -67,17 +67,17 @@ public final class Served implements AutoCloseable {
         return client;
     }
 
-    /** The way to them: a context for each cluster, of its name. */
+    /** Returns a kubeconfig with one context per cluster, named after the cluster. */
     public String kubeconfig() {
         return server.kubeconfig();
     }
 
-    /** Time as it passes. */
+    /** Returns the real-time scheduler. */
     public LiveScheduler scheduler() {
         return scheduler;
     }
 
-    /** Does something to the simulation; the future ends when it is done. */
+    /** Runs a task in the simulation. The future completes when the task has finished. */
     public CompletableFuture<Void> run(Runnable task) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         server.run(() -> {
@@ -91,12 +91,12 @@ public final class Served implements AutoCloseable {
         return done;
     }
 
-    /** Does something to the simulation, and waits for it. */
+    /** Runs a task in the simulation and waits for it. */
     public void inside(Runnable task) {
         Waiting.join(run(task), "the simulation");
     }
 
-    /** Waits until it holds. */
+    /** Waits until the condition holds. */
     public void until(String what, BooleanSupplier holds) {
         Waiting.until(scheduler, what, holds, Duration.ofMinutes(LastResort.MINUTES));
     }

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 
-/** The contract, on a simulated cluster behind HTTP with the real client in front. */
+/** Runs the contract through the real client against a simulated cluster served over HTTP. */
 class ServedContractTest extends ClusterContract {
     private static final double PACE = 20;
 

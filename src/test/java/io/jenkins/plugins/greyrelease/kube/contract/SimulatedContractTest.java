@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
-/** The contract, on a simulated cluster. */
+/** Runs the contract against a simulated cluster. */
 class SimulatedContractTest extends ClusterContract {
     private final VirtualTime time = new VirtualTime();
     private final SimulatedCluster simulated =
@@ -26,7 +26,7 @@ class SimulatedContractTest extends ClusterContract {
 
     @Override
     public void until(String what, BooleanSupplier holds) {
-        // what is asked for may itself let time pass, so it is asked between steps of time, not between events
+        // the condition may itself advance time, so it is evaluated between time steps and not between events
         Duration limit = time.elapsed().plus(Duration.ofMinutes(10));
         while (!holds.getAsBoolean()) {
             assertThat(time.elapsed()).as("waiting for %s", what).isLessThan(limit);

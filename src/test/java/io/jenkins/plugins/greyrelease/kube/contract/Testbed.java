@@ -11,30 +11,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The processes of clusters that {@code testbed/up} started.
+ * Controls the processes of the clusters that {@code testbed/up} started.
  *
- * @param state the folder they are kept in
+ * @param state the testbed's state directory
  */
 public record Testbed(Path state) {
     public static final String API_SERVER = "kube-apiserver";
     public static final String CONTROLLERS = "kube-controller-manager";
 
-    /** It is gone when this returns. */
+    /** Kills a component. The process has exited when this method returns. */
     public void kill(String cluster, String component) {
         act(program("process", cluster, component, "kill"));
     }
 
-    /** As it was begun before; not when it runs. */
+    /** Starts a component with its previous arguments. It must not be running already. */
     public void start(String cluster, String component) {
         act(program("process", cluster, component, "start"));
     }
 
-    /** It stands still from here on, as if its machine had no time for it. */
+    /** Suspends a component's process, as if its machine were overloaded. */
     public void halt(String cluster, String component) {
         act(program("process", cluster, component, "stop"));
     }
 
-    /** It goes on. */
+    /** Resumes a suspended component. */
     public void resume(String cluster, String component) {
         act(program("process", cluster, component, "continue"));
     }

@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
-/** Waiting in real time, without sleeping. */
+/** Helpers that wait in real time without calling sleep. */
 final class Waiting {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
 
     private Waiting() {}
 
-    /** Until it holds; fails after the longest. */
+    /** Waits until the condition holds. Fails after the timeout. */
     static void until(Scheduler scheduler, String what, BooleanSupplier holds, Duration longest) {
         Duration limit = scheduler.elapsed().plus(longest);
         while (!holds.getAsBoolean()) {
@@ -28,7 +28,7 @@ final class Waiting {
         }
     }
 
-    /** For an answer; what failed comes out as it is. */
+    /** Waits for a future, and rethrows a runtime failure unwrapped. */
     static <T> T join(CompletableFuture<T> future, String what) {
         try {
             return future.get(LastResort.MINUTES, TimeUnit.MINUTES);

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** What lists show and watches tell. */
+/** The contract for lists and watches. */
 interface WatchContract extends Port {
 
     @Test
@@ -154,8 +154,8 @@ interface WatchContract extends Port {
         cluster().watch(Kind.CONFIG_MAP, ns(), nothing, list(nothing).resourceVersion(), heard.as());
         String version = create(map("one")).getMetadata().getResourceVersion();
 
-        // the server counts for all kinds: a bookmark may be of something later than that, though not always of what is
-        // latest in other kinds
+        // the server's version counter spans all kinds, so a bookmark may be newer than this version, although it need
+        // not reflect the latest change of other kinds
         until("a bookmark of that", () -> heard.bookmarks.stream().anyMatch(each -> each >= Long.parseLong(version)));
     }
 
@@ -179,7 +179,7 @@ interface WatchContract extends Port {
                 .build();
     }
 
-    /** What a watch told. */
+    /** Records the events of a watch. */
     final class Heard {
         final List<String> lines = Collections.synchronizedList(new ArrayList<>());
         final List<Long> versions = Collections.synchronizedList(new ArrayList<>());

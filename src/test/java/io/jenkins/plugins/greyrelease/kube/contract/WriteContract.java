@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of reads and writes. */
+/** The contract for reads and writes. */
 interface WriteContract extends Port {
 
     @Test
@@ -90,7 +90,7 @@ interface WriteContract extends Port {
         assertThat(answer(cluster().get(Kind.CONFIG_MAP, ns(), "one"))).isEqualTo(second);
     }
 
-    /** The server cannot apply the second one at all, and says so before it compares versions. */
+    /** The server cannot apply the second patch at all, and reports that before it compares versions. */
     @Test
     default void anUpdateThatTakesAwayWhatIsGoneByNowIsAConflict() {
         ConfigMap first = create(map("one"));
@@ -236,7 +236,7 @@ interface WriteContract extends Port {
                 .containsExactly("registry.example/cart:v1", "registry.example/helper:v2");
     }
 
-    /** A release merges patches itself and sends the result. */
+    /** A release merges patches on the client and sends the result. */
     @Test
     default void aPatchThatWasMergedHereIsWhatTheServerMakesOfIt() {
         Deployment there = create(deployment("cart"));

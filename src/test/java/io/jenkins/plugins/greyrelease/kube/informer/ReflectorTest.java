@@ -34,7 +34,7 @@ class ReflectorTest {
 
     @BeforeEach
     void start() {
-        // a quiet namespace on a server that takes its time with bookmarks
+        // an idle namespace, without bookmarks
         server.bookmarkEvery(Duration.ZERO);
         reflector.start();
         time.advance(Duration.ofSeconds(1));
