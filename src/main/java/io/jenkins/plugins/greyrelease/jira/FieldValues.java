@@ -9,17 +9,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What people write into fields, as Jira's API takes it. What is no text is handed on as it is. */
+/**
+ * Converts user-supplied field values to the format of the Jira API. Values other than strings are passed through
+ * unchanged.
+ */
 final class FieldValues {
-    /** Of these Cloud wants documents. */
+    /** Jira Cloud requires documents (Atlassian Document Format) for these fields. */
     private static final Set<String> LONG_TEXTS = Set.of("description", "environment");
 
     private FieldValues() {}
 
     /**
-     * The fields of a new ticket: long texts become documents in Cloud.
+     * Converts the fields of a new Jira Cloud ticket, where long text fields need documents.
      *
-     * @param known all fields of a Jira, as it lists them
+     * @param known the field definitions that Jira lists
      */
     static Map<String, Object> created(Map<String, Object> given, JsonNode known) {
         Map<String, Object> values = new LinkedHashMap<>(given);
@@ -29,11 +32,12 @@ final class FieldValues {
     }
 
     /**
-     * Those of the fields that a transition has, by its ids of them; a text means the value of that name.
+     * Selects the fields that a transition accepts, keyed by field ID. For a field with allowed values, a string
+     * selects the value of that name.
      *
-     * @param given by id, or by the name that people see
-     * @param screen what the transition takes
-     * @throws JiraException if it does not take such a value
+     * @param given the values by field ID or display name
+     * @param screen the transition's field definitions
+     * @throws JiraException if a value is not allowed
      */
     static Map<String, Object> moved(Map<String, Object> given, JsonNode screen, boolean cloud) {
         Map<String, Object> values = new LinkedHashMap<>();
@@ -42,7 +46,9 @@ final class FieldValues {
         return values;
     }
 
-    /** What a transition needs and was not given, with the values that it takes; empty: nothing. */
+    /**
+     * Lists the transition's required fields that were not given, with their allowed values. Empty if none is missing.
+     */
     static String missing(Map<String, Object> given, JsonNode screen) {
         return screen.properties().stream()
                 .filter(field -> field.getValue().path("required").asBoolean()

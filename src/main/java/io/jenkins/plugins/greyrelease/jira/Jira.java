@@ -25,27 +25,24 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** A Jira. Thread-safe; no call blocks, and each fails with {@link JiraException} or {@link HttpFailure}. */
+/** A Jira client. Thread-safe and non-blocking. Calls fail with {@link JiraException} or {@link HttpFailure}. */
 public final class Jira {
 
-    /**
-     * What the path of Atlassian's gateway begins with: accounts that are no person's reach a site's API there only.
-     */
+    /** The path prefix of Atlassian's API gateway. Service accounts can reach a site's API only through the gateway. */
     private static final String GATEWAY = "/ex/jira/";
 
     private final String url;
     private final JiraCalls calls;
     private final KeyedMutex turns;
     private final boolean publicComments;
-    /** Where people read tickets. */
+    /** The base URL of the ticket pages in the web UI. */
     private volatile String pages;
 
     /**
-     * @param url http or https, with Jira's path if it has one; a slash at its end does not matter
-     * @param login who to be there, asked for each question; does not block for long
-     * @param client sends
-     * @param turns shared by all that write comments there
-     * @param publicComments whether customers of a service desk may read what runs tell its tickets
+     * @param url an HTTP or HTTPS URL, including Jira's context path if any; a trailing slash is ignored
+     * @param login supplies the credentials for each request; must not block for long
+     * @param turns shared by all clients that write comments to this server
+     * @param publicComments whether service desk customers may read the comments that runs post
      */
     public Jira(
             String url, Supplier<ServiceLogin> login, RetryingClient client, KeyedMutex turns, boolean publicComments) {
@@ -56,12 +53,12 @@ public final class Jira {
         this.pages = this.url;
     }
 
-    /** One that nobody else writes to. */
+    /** Creates a client that does not share its comment lock with other clients. */
     public Jira(String url, Supplier<ServiceLogin> login, RetryingClient client) {
         this(url, login, client, new KeyedMutex(), false);
     }
 
-    /** Whether it is Atlassian's own, whose API differs. */
+    /** Whether the server is Jira Cloud, whose API differs from Data Center's. */
     public CompletableFuture<Boolean> isCloud() {
         return calls.json(false, "read what it is", "GET", "/serverInfo", Optional.empty())
                 .thenApply(info -> {
@@ -72,18 +69,18 @@ public final class Jira {
                 });
     }
 
-    /** A ticket; its key is another one if it was moved. */
+    /** Reads a ticket. The returned key differs from the requested one if the ticket was moved. */
     public CompletableFuture<Ticket> ticket(boolean cloud, String key) {
         return read(cloud, key, null).thenApply(this::ticket);
     }
 
-    /** A ticket and all changes of its status that Jira tells. */
+    /** Reads a ticket and the status changes in its changelog. */
     public CompletableFuture<TicketHistory> history(boolean cloud, String key) {
         return read(cloud, key, "changelog")
                 .thenApply(issue -> new TicketHistory(ticket(issue), TicketHistory.changes(issue)));
     }
 
-    /** Whose account is used. */
+    /** Returns the authenticated user. */
     public CompletableFuture<JiraUser> myself(boolean cloud) {
         return calls.send(cloud, "read whose account it is", IssueApi::getMyself)
                 .thenApply(JiraUser::of);
@@ -117,7 +114,7 @@ public final class Jira {
     /**
      * Creates a ticket.
      *
-     * @param fields by the names or ids that Jira has for them, beside project, summary, type and label
+     * @param fields additional fields by their Jira name or ID
      */
     public CompletableFuture<Ticket> create(
             boolean cloud, String project, String summary, String type, String label, Map<String, Object> fields) {
@@ -154,11 +151,11 @@ public final class Jira {
     }
 
     /**
-     * Brings a ticket to a status; nothing is done where it has it.
+     * Transitions a ticket. Does nothing if the ticket already has the target status.
      *
-     * @param wanted name or id of a transition, or name of the status that it leads to
-     * @param fields that the transition may ask for, by id or name; it gets those that it has
-     * @return the ticket as it is then
+     * @param wanted the name or ID of a transition, or the name of its target status
+     * @param fields values by field ID or name; only those that the transition accepts are sent
+     * @return the updated ticket
      */
     public CompletableFuture<Ticket> transition(
             boolean cloud, Ticket ticket, String wanted, Map<String, Object> fields) {
@@ -215,19 +212,21 @@ public final class Jira {
     }
 
     /**
-     * Tells something in the one comment of a run, which is made if it is not there. Of the same run and ticket one
-     * line is told after the other.
+     * Appends a line to the run's comment, creating the comment if needed. Writes for the same run and ticket are
+     * serialized.
      *
      * @param run identifies the run
-     * @param page of the run; empty: none
-     * @return since when, by Jira's clock, the comment says so
+     * @param page the URL of the run's page; empty if there is none
+     * @return the comment's last update time, by Jira's clock
      */
     public CompletableFuture<Instant> tell(boolean cloud, String key, String run, String page, String text) {
         TicketLink.Said line = new TicketLink.Said(calls.scheduler().now().toString(), text);
         return tell(cloud, key, run, page, List.of(line));
     }
 
-    /** As above, several lines at once, each with its time; a line that is there with this time is not told again. */
+    /**
+     * Appends several timestamped lines to the run's comment. A line that already exists with the same time is skipped.
+     */
     public CompletableFuture<Instant> tell(
             boolean cloud, String key, String run, String page, List<TicketLink.Said> lines) {
         return turns.next(

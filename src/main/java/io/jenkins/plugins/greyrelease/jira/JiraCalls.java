@@ -24,9 +24,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Calls of the generated client. Thread-safe; none blocks, and each fails with {@link HttpFailure}.
+ * Makes calls through the generated Jira client. Thread-safe and non-blocking. Calls fail with {@link HttpFailure}.
  *
- * @param url of the server, without a slash at its end
+ * @param url the server URL without a trailing slash
  */
 record JiraCalls(String url, Supplier<ServiceLogin> login, HttpCaller caller) {
     private static final ObjectMapper MAPPER = ApiClient.createDefaultObjectMapper();
@@ -42,20 +42,20 @@ record JiraCalls(String url, Supplier<ServiceLogin> login, HttpCaller caller) {
     }
 
     /**
-     * Makes one. What the generated client says about an answer it cannot read becomes our kind of error.
+     * Makes a call. If the generated client cannot parse the response, its error is converted to an
+     * {@link HttpFailure}.
      *
-     * @param doing for messages, such as {@code read CHG-12}
+     * @param doing describes the operation in error messages, such as {@code read CHG-12}
      */
     <T> CompletableFuture<T> send(boolean cloud, String doing, Call<T> call) {
         return answered(doing, () -> call.from(new IssueApi(client(doing, version(cloud)))));
     }
 
     /**
-     * As above, for what the generated client has no fields for.
+     * Makes a raw JSON call, for data that the generated client does not model.
      *
-     * @param path below the version of the API, with its query
-     * @param body empty: none
-     * @return missing where the answer has no body
+     * @param path the path after the API version, including the query
+     * @return a missing node if the response has no body
      */
     CompletableFuture<JsonNode> json(
             boolean cloud, String doing, String method, String path, Optional<Map<String, Object>> body) {
@@ -84,7 +84,7 @@ record JiraCalls(String url, Supplier<ServiceLogin> login, HttpCaller caller) {
         return cloud ? 3 : 2;
     }
 
-    /** Begins a call. */
+    /** Starts a call. */
     private interface Begin<T> {
         CompletableFuture<T> call() throws ApiException;
     }
@@ -96,7 +96,7 @@ record JiraCalls(String url, Supplier<ServiceLogin> login, HttpCaller caller) {
         } catch (ApiException e) {
             answer = CompletableFuture.failedFuture(e);
         } catch (IllegalStateException e) {
-            // the credentials cannot be had
+            // the credentials are unavailable
             answer = CompletableFuture.failedFuture(
                     new HttpFailure(caller.system(), doing, Reason.UNAUTHORIZED, 0, e.getMessage(), ""));
         }
@@ -105,7 +105,7 @@ record JiraCalls(String url, Supplier<ServiceLogin> login, HttpCaller caller) {
             if (cause instanceof HttpFailure known) {
                 throw known;
             }
-            // without the parser's own exception, which quotes the answer
+            // omit the parser's exception, because it quotes the response
             throw HttpFailure.unexpected(
                     caller.system(),
                     doing,

@@ -1,6 +1,9 @@
 package io.jenkins.plugins.greyrelease.jira;
 
-/** A ticket is not as it must be; the message says why and what to do, in one sentence for people. */
+/**
+ * Thrown when a ticket is not in the required state. The message is one human-readable sentence that gives the reason
+ * and the remedy.
+ */
 public final class JiraException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -9,7 +12,6 @@ public final class JiraException extends RuntimeException {
         super(message);
     }
 
-    /** As above, with what it came from. */
     JiraException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -6,7 +6,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
 
-/** Times as Jira writes them: {@code 2026-01-05T08:00:03.123+0000}. */
+/** Parses Jira timestamps such as {@code 2026-01-05T08:00:03.123+0000}. */
 final class JiraTime {
     private static final DateTimeFormatter FORM = new DateTimeFormatterBuilder()
             .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
@@ -20,7 +20,7 @@ final class JiraTime {
 
     private JiraTime() {}
 
-    /** @throws JiraException if it is no time; null is none */
+    /** @throws JiraException if the text is null or not a valid timestamp */
     static Instant read(String text) {
         try {
             return OffsetDateTime.parse(String.valueOf(text), FORM).toInstant();

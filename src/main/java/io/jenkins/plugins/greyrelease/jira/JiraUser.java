@@ -5,12 +5,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A person as Jira knows them.
+ * A Jira user.
  *
- * @param id the same for ever
- * @param name what they log in with; empty in Cloud
- * @param email empty: the account may not see it
- * @param shown how Jira calls them; people may choose it
+ * @param id a permanent identifier
+ * @param name the username; empty in Jira Cloud
+ * @param email empty if the plugin's account may not see it
+ * @param shown the display name, which users can choose themselves
  */
 public record JiraUser(String id, String name, String email, String shown) {
     static JiraUser of(User user) {

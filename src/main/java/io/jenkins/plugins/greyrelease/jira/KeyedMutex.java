@@ -7,14 +7,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Lets what must not be done twice at once be done one after the other, without holding a thread. Thread-safe. */
+/** Runs asynchronous tasks that have the same key one at a time, without holding a thread. Thread-safe. */
 public final class KeyedMutex {
     private final Map<String, CompletableFuture<?>> last = new ConcurrentHashMap<>();
 
     /**
-     * Does something when all that came before it has ended, however it ended.
+     * Runs a task after all earlier tasks with the same key have completed, successfully or not.
      *
-     * @param what those of the same name wait for each other
+     * @param what the key
      */
     <T> CompletableFuture<T> next(String what, Supplier<CompletableFuture<T>> task) {
         CompletableFuture<T> end = new CompletableFuture<>();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** One ticket that a run is tied to: what it is to be told is gathered, and written into the run's comment. */
+/** A ticket that is linked to a run. Collects the run's events and writes them to the run's comment. */
 final class LinkedTicket extends RunFollower {
     private static final int REMEMBERED = 500;
 
@@ -42,7 +42,7 @@ final class LinkedTicket extends RunFollower {
         return "jiraChange";
     }
 
-    /** Called once more by the same run. */
+    /** Called when the same run links the ticket again. */
     void again(TicketLink newer) {
         link = link.with(newer);
         save();
@@ -74,7 +74,7 @@ final class LinkedTicket extends RunFollower {
     private static String words(Notice notice) {
         boolean whole = notice.kind() == Notice.Kind.ENDED || notice.clusters().isEmpty();
         return notice.release().map(release -> release.app() + " ").orElse("")
-                // without brackets, which Data Center takes for a link
+                // avoid brackets, which Jira Data Center renders as a link
                 + (whole ? "" : "in " + String.join(", ", notice.clusters()) + ": ")
                 + notice.text();
     }
@@ -125,7 +125,7 @@ final class LinkedTicket extends RunFollower {
         return Causes.of(failure) instanceof JiraException known ? known.getMessage() : HttpFailure.words(failure);
     }
 
-    /** The comment first: some workflows take none on a closed ticket. */
+    /** Writes the comment before the transition, because some workflows reject comments on a closed ticket. */
     private CompletableFuture<Attempt> write(Jira jira, boolean cloud, List<Said> lines, String due) {
         List<String> failed = new ArrayList<>();
         CompletableFuture<?> comment = lines.isEmpty()

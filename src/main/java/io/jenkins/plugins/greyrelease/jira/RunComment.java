@@ -5,15 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The one comment of a run on a ticket: a heading, a line for everything that was told, and a last line by which it is
- * found again.
+ * The single comment that a run maintains on a ticket: a heading, one line per event, and a final marker line that
+ * identifies the comment.
  *
  * @param run identifies the run, such as {@code shop/release#12}
- * @param url of the run's page; empty: it has none
- * @param lines what was told, the oldest first
+ * @param url the URL of the run's page; empty if there is none
+ * @param lines the event lines, oldest first
  */
 record RunComment(String run, String url, List<String> lines) {
-    /** Finds the comment in a ticket again, also one that an earlier version wrote: never reword it. */
+    /**
+     * Identifies the comment in a ticket. Never reword it, because comments that earlier versions wrote must still be
+     * found.
+     */
     private static final String MARK = "Grey Release keeps this comment for run ";
 
     private static final int LONGEST = 20_000;
@@ -22,12 +25,12 @@ record RunComment(String run, String url, List<String> lines) {
         lines = List.copyOf(lines);
     }
 
-    /** What a comment says, if it is this run's. */
+    /** Whether the lines are those of this run's comment. */
     static boolean isOf(String run, List<String> said) {
         return said.contains(MARK + run);
     }
 
-    /** Takes up what the comment has said so far; nothing if there is none. */
+    /** Parses the event lines of an existing comment. Pass an empty list if there is no comment yet. */
     static RunComment of(String run, String url, List<String> said) {
         List<String> told = said.stream()
                 .filter(line -> line.matches("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d UTC .*"))
@@ -36,8 +39,8 @@ record RunComment(String run, String url, List<String> lines) {
     }
 
     /**
-     * Adds a line. Skips one that equals the last line, or a line of the same minute: a step that runs again after a
-     * restart, and a call whose answer was lost, change nothing.
+     * Adds a line, unless its text equals the last line or a line from the same minute. This makes the call idempotent
+     * when a step reruns after a restart or a response was lost.
      *
      * @param time such as {@code 2026-11-21 20:15 UTC}
      */
@@ -49,14 +52,14 @@ record RunComment(String run, String url, List<String> lines) {
         }
         List<String> more = new ArrayList<>(lines);
         more.add(time + " " + words);
-        // Jira takes 32,767 characters; the oldest lines go first
+        // Jira's limit is 32,767 characters; drop the oldest lines first
         while (more.stream().mapToInt(String::length).sum() > LONGEST && more.size() > 1) {
             more.remove(0);
         }
         return new RunComment(run, url, more);
     }
 
-    /** As it is written. */
+    /** Returns all lines of the comment, including the heading and the marker. */
     List<String> text() {
         List<String> text = new ArrayList<>();
         text.add("Run " + run + (url.isEmpty() ? "" : " " + url));

@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Writes the one comment of a run: reads it, adds a line, writes it again.
+ * Updates a run's comment by reading it, adding lines and writing it back.
  *
- * <p>Not to be done twice at once for one run and ticket, or one of two lines gets lost; see {@link KeyedMutex}.
+ * <p>Concurrent updates for the same run and ticket would lose lines; see {@link KeyedMutex}.
  *
- * @param shown whether customers of a service desk may read them; other projects have none
+ * @param shown whether service desk customers may read the comments; other project types have no customers
  */
 record RunComments(JiraCalls calls, boolean cloud, boolean shown) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'").withZone(ZoneOffset.UTC);
     private static final int PAGE = 100;
 
-    /** @return since when, by Jira's clock, the comment says so */
+    /** Appends lines, and returns the comment's last update time by Jira's clock. */
     CompletableFuture<Instant> tell(String key, String run, String page, List<TicketLink.Said> lines) {
         return own(key, run, 0).thenCompose(found -> {
             RunComment before = RunComment.of(
@@ -40,7 +40,10 @@ record RunComments(JiraCalls calls, boolean cloud, boolean shown) {
         });
     }
 
-    /** A change mails nobody: it comes every few seconds. Data Center knows no such choice, and passes over it. */
+    /**
+     * Updates suppress email notifications, because they can occur every few seconds. Data Center does not support that
+     * option and ignores it.
+     */
     private CompletableFuture<Instant> write(String key, Optional<String> id, Object text) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("body", text);

@@ -1,11 +1,11 @@
 package io.jenkins.plugins.greyrelease.jira;
 
 /**
- * A ticket as it stands.
+ * The current state of a ticket.
  *
- * @param key as Jira calls it now, such as {@code CHG-12}
- * @param status its name
- * @param closed whether nothing is left to be done about it
- * @param url its page for people
+ * @param key the current key, such as {@code CHG-12}
+ * @param status the status name
+ * @param closed whether the status is in the Done category
+ * @param url the ticket's web page
  */
 public record Ticket(String key, String status, boolean closed, String url) {}

@@ -9,12 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A ticket and what became of its status.
- *
- * @param ticket as it is now
- * @param changes of its status, the oldest first
- */
+/** A ticket and its status changes, oldest first. */
 public record TicketHistory(Ticket ticket, List<StatusChange> changes) {
     public TicketHistory {
         changes = List.copyOf(changes);
@@ -23,10 +18,10 @@ public record TicketHistory(Ticket ticket, List<StatusChange> changes) {
     /**
      * A change of a ticket's status.
      *
-     * @param id the history's own, unique in a Jira
-     * @param by who did it
-     * @param at by Jira's clock
-     * @param to name of the status since then
+     * @param id the ID of the changelog entry, unique within a Jira instance
+     * @param by the user who made the change
+     * @param at the time by Jira's clock
+     * @param to the name of the new status
      */
     public record StatusChange(String id, JiraUser by, Instant at, String to) {}
 

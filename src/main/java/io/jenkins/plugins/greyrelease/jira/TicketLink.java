@@ -7,19 +7,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A run that is tied to a ticket, as it is kept: what the ticket is still to be told, and what becomes of it in the
- * end. Immutable.
+ * The stored link between a run and a ticket, with the pending comment lines and the final transitions. Immutable.
  *
- * @param run identifies the run now, such as {@code shop/release#12}
- * @param comment the run's name when its comment was begun, by which that is found again
- * @param page of the run; empty: none
- * @param issue key of the ticket
- * @param success transition when the run has succeeded: name, id or status; empty: none
- * @param failure likewise when it has not
- * @param fields that those transitions may ask for, by id or name
- * @param waiting what the comment does not say yet, the oldest first
- * @param told ids of what was heard lately
- * @param end of the run
+ * @param run the run's current ID, such as {@code shop/release#12}
+ * @param comment the run's ID when its comment was created, which identifies the comment
+ * @param page the URL of the run's page; empty if there is none
+ * @param issue the ticket key
+ * @param success the transition name, transition ID or status to apply if the run succeeds; empty for none
+ * @param failure the same for a run that does not succeed
+ * @param fields values for the transitions' fields, by ID or name
+ * @param waiting the lines not yet written to the comment, oldest first
+ * @param told the IDs of recently received notifications
+ * @param end how the run ended
  */
 public record TicketLink(
         String run,
@@ -32,11 +31,11 @@ public record TicketLink(
         List<Said> waiting,
         List<String> told,
         End end) {
-    /** The oldest lines go first; the comment has room for no more. */
+    /** The comment has no room for more lines. The oldest are dropped first. */
     private static final int MOST = 200;
 
     public TicketLink {
-        // files of earlier versions do not have them
+        // files from earlier versions lack this field
         fields = fields == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(fields));
         waiting = List.copyOf(waiting);
         told = List.copyOf(told);
@@ -49,23 +48,23 @@ public record TicketLink(
      */
     public record Said(String at, String text) {}
 
-    /** How a run has ended, and whether its ticket knows. */
+    /** How a run ended, and whether the final transition is still pending. */
     public enum End {
-        /** It has not. */
+        /** The run has not ended. */
         NONE,
         SUCCESS,
         FAILURE,
-        /** The ticket was brought where it belongs, or nothing more is tried. */
+        /** The final transition was applied or has been abandoned. */
         SETTLED
     }
 
-    /** One that begins. */
+    /** Creates a new link. */
     public static TicketLink begin(
             String run, String page, String issue, String success, String failure, Map<String, Object> fields) {
         return new TicketLink(run, run, page, issue, success, failure, fields, List.of(), List.of(), End.NONE);
     }
 
-    /** With another line. */
+    /** Returns a copy with an additional pending line. */
     TicketLink with(Said line, List<String> ids) {
         List<Said> more = new ArrayList<>(waiting);
         more.add(line);
@@ -82,14 +81,14 @@ public record TicketLink(
                 end);
     }
 
-    /** Without what was told. */
+    /** Returns a copy without the lines that have been written. */
     TicketLink without(List<Said> lines) {
         List<Said> rest = new ArrayList<>(waiting);
         rest.removeAll(lines);
         return new TicketLink(run, comment, page, issue, success, failure, fields, rest, told, end);
     }
 
-    /** With the transitions of a newer call, where that names some. */
+    /** Returns a copy with the transitions of a later step call, where that call specifies any. */
     TicketLink with(TicketLink newer) {
         return new TicketLink(
                 run,
@@ -104,17 +103,17 @@ public record TicketLink(
                 end);
     }
 
-    /** The run has ended, or the ticket knows. */
+    /** Returns a copy with a new end state. */
     TicketLink with(End now) {
         return new TicketLink(run, comment, page, issue, success, failure, fields, waiting, told, now);
     }
 
-    /** The run is called otherwise by now. */
+    /** Returns a copy for a renamed run. */
     TicketLink of(String otherRun) {
         return new TicketLink(otherRun, comment, page, issue, success, failure, fields, waiting, told, end);
     }
 
-    /** The transition that is due; empty: none. */
+    /** Returns the pending transition, or an empty string if there is none. */
     String due() {
         return end == End.SUCCESS ? success : end == End.FAILURE ? failure : "";
     }

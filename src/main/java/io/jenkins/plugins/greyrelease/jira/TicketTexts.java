@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Texts as a Jira writes them: strings in Data Center, documents in Cloud (Atlassian Document Format), of which only
- * paragraphs of plain text are used.
+ * Converts text to and from Jira's formats: strings in Data Center, and Atlassian Document Format in Cloud. Only
+ * plain-text paragraphs are used.
  */
 final class TicketTexts {
     private static final String BACKSLASH = "&#92;";
 
     private TicketTexts() {}
 
-    /** Lines as a body to send. An empty document paragraph has no content: Jira refuses empty texts. */
+    /**
+     * Converts lines to a request body. An empty line becomes a paragraph without content, because Jira rejects empty
+     * text nodes.
+     */
     static Object body(List<String> lines, boolean cloud) {
         if (!cloud) {
             return escaped(String.join("\n", lines));
@@ -49,7 +52,7 @@ final class TicketTexts {
         return node;
     }
 
-    /** The lines of a body that was read, of either kind. */
+    /** Extracts the lines from a body in either format. */
     static List<String> lines(Object body) {
         if (body instanceof String text) {
             return List.of(unescaped(text).split("\\R", -1));

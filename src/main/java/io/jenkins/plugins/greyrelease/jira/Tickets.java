@@ -12,21 +12,21 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The tickets that runs are tied to: each is told what happens in its run, in the run's one comment, and brought where
- * it belongs when the run has ended.
+ * Tracks the tickets that are linked to runs. A run's events are written to one comment on each ticket, and the ticket
+ * is transitioned when the run ends.
  */
 public final class Tickets extends RunFollowers<LinkedTicket> {
     private static final int REMEMBERED = 1_000;
 
     private final Supplier<Optional<Jira>> jira;
     private final LinkStore<TicketLink> store;
-    /** Keys of tickets that runs have created, by label, the newest last. */
+    /** The keys of tickets that runs have created, by label, newest last. */
     private final Map<String, String> created = new LinkedHashMap<>();
 
     /**
-     * @param jira as it is configured now
-     * @param log takes what people should know of a run: the run and a line
-     * @param busy whether a release of a run that has ended goes on without it
+     * @param jira supplies the currently configured client
+     * @param log receives a run ID and a message for users
+     * @param busy tests whether an ended run still has a release in progress
      */
     public Tickets(
             Supplier<Optional<Jira>> jira,
@@ -44,7 +44,7 @@ public final class Tickets extends RunFollowers<LinkedTicket> {
         return store.open().stream().map(link -> new LinkedTicket(link, this)).toList();
     }
 
-    /** A run has created a ticket with this label, which Jira's search may not know for minutes. */
+    /** Records that a run has created a ticket with this label. Jira's search index may lag by minutes. */
     public void created(String label, String key) {
         synchronized (created) {
             created.put(label, key);
@@ -61,7 +61,7 @@ public final class Tickets extends RunFollowers<LinkedTicket> {
         }
     }
 
-    /** From now on this ticket hears of the run. */
+    /** Starts reporting the run's events to the ticket. */
     public void link(TicketLink link) {
         execute(() -> of(link.run(), link.issue()).ifPresentOrElse(before -> before.again(link), () -> {
             LinkedTicket ticket = new LinkedTicket(link, this);

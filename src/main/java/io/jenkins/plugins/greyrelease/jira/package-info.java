@@ -1,5 +1,5 @@
 /**
- * Change tickets in Jira, Cloud (version 3 of its API) and Data Center (version 2): found or created, brought to a
- * status, and with one comment for each run. The client is generated from {@code src/main/openapi/jira.yaml}.
+ * Finds, creates and transitions change tickets in Jira Cloud (API version 3) and Data Center (API version 2), and
+ * maintains one comment per run. The client is generated from {@code src/main/openapi/jira.yaml}.
  */
 package io.jenkins.plugins.greyrelease.jira;

@@ -10,20 +10,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The lines in which two configurations differ, for people who approve the new one. What looks like a secret is hidden:
- * that it changes can be seen, not what it is. Pure.
+ * Computes a line diff of two configurations for approvers. Values that look like secrets are masked, so the diff shows
+ * that they changed but not their content. Has no side effects.
  */
 public final class ConfigDiff {
     private static final String WORD =
             "(?:passw|passphrase|pwd|secret|token|credential|(?:api|access|private)[-_. ]?key)";
 
-    /** {@code db.password = x}, {@code "apiKey": "x"}; what stands before the value is shown. */
+    /**
+     * Matches assignments such as {@code db.password = x} or {@code "apiKey": "x"}. The part before the value is shown.
+     */
     private static final Pattern NAMED =
             Pattern.compile("(?i)(\\s*(?:- )?[\"']?[\\w./-]*" + WORD + "[\\w./-]*[\"']?\\s*[:=]\\s*)(.*)");
 
     private static final Pattern SUSPECT = Pattern.compile("(?i).*(?:" + WORD + "|authorization|bearer ).*");
 
-    /** A key or a token: long, and of digits and letters in both cases, or of hexadecimal digits alone. */
+    /** Matches a likely key or token: a long string of digits and mixed-case letters, or of hexadecimal digits only. */
     private static final Pattern RANDOM = Pattern.compile("(?<![A-Za-z0-9+/_-])(?:[0-9a-fA-F]{32,}"
             + "|(?=[A-Za-z0-9+/_-]*[a-z])(?=[A-Za-z0-9+/_-]*[A-Z])(?=[A-Za-z0-9+/_-]*[0-9])[A-Za-z0-9+/_-]{20,}={0,2})"
             + "(?![A-Za-z0-9+/_-])");
@@ -33,7 +35,7 @@ public final class ConfigDiff {
 
     private ConfigDiff() {}
 
-    /** A line for each file that comes, goes or changes, with the lines that differ after it. */
+    /** Returns a heading for each added, removed or changed file, followed by the lines that differ. */
     public static List<String> of(ConfigFiles before, ConfigFiles after) {
         TreeSet<String> names = new TreeSet<>(before.data().keySet());
         names.addAll(before.binaryData().keySet());
@@ -63,7 +65,7 @@ public final class ConfigDiff {
         return lines;
     }
 
-    /** What is between the lines that both begin and end with, without those that only moved. */
+    /** Returns the lines between the common prefix and the common suffix, omitting lines that only moved. */
     private static List<String> changed(String before, String after) {
         List<String> old = before.lines().toList();
         List<String> fresh = after.lines().toList();
@@ -83,7 +85,7 @@ public final class ConfigDiff {
         return lines.isEmpty() ? List.of("  the same lines in another order, or with other line ends") : lines;
     }
 
-    /** The lines as they are shown; null for each that the other has too. */
+    /** Returns the masked lines, with null for each line that the other text also has. */
     private static List<String> only(List<String> mine, List<String> other, List<String> shown) {
         Map<String, Integer> there = new HashMap<>();
         other.forEach(line -> there.merge(line, 1, Integer::sum));
@@ -104,7 +106,7 @@ public final class ConfigDiff {
         return lines;
     }
 
-    /** All lines of a text without secrets; those that go on with one are hidden whole. */
+    /** Returns the lines of a text with secrets masked. Continuation lines of a secret are masked entirely. */
     public static List<String> shown(String text) {
         List<String> shown = new ArrayList<>();
         boolean key = false;

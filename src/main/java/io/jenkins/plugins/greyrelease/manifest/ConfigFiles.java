@@ -21,14 +21,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files of a folder as a ConfigMap holds them: by name, texts in UTF-8 as they are and all others as Base64, as
- * {@code kubectl create configmap --from-file} divides them.
+ * The files of a directory as ConfigMap data. As with {@code kubectl create configmap --from-file}, UTF-8 files are
+ * stored as text and all others as Base64.
  *
- * @param data texts by file name
+ * @param data text files by name
  * @param binaryData other files by name, as Base64
  */
 public record ConfigFiles(SortedMap<String, String> data, SortedMap<String, String> binaryData) {
-    /** Bytes of all values together ({@code MaxSecretSize} in core/v1, which holds for ConfigMaps too). */
+    /**
+     * The maximum total size of all values in bytes ({@code MaxSecretSize} in core/v1, which also applies to
+     * ConfigMaps).
+     */
     public static final int BIGGEST = 1 << 20;
 
     /** {@code IsConfigMapKey} in apimachinery. */
@@ -40,10 +43,10 @@ public record ConfigFiles(SortedMap<String, String> data, SortedMap<String, Stri
     }
 
     /**
-     * Reads a folder, or one file; never more than a ConfigMap can hold.
+     * Reads a directory or a single file. Each file is read only up to the ConfigMap size limit.
      *
-     * @param name what to call it in errors
-     * @throws ManifestException with everything in it that no ConfigMap takes
+     * @param name identifies the path in errors
+     * @throws ManifestException listing everything that a ConfigMap cannot hold
      */
     public static ConfigFiles read(String name, Path path) throws IOException {
         if (!Files.exists(path)) {
@@ -67,7 +70,7 @@ public record ConfigFiles(SortedMap<String, String> data, SortedMap<String, Stri
         return of(name, files, folders);
     }
 
-    /** At most one byte more than a ConfigMap can hold. */
+    /** Reads at most one byte more than a ConfigMap can hold. */
     private static byte[] start(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return in.readNBytes(BIGGEST + 1);
@@ -75,11 +78,11 @@ public record ConfigFiles(SortedMap<String, String> data, SortedMap<String, Stri
     }
 
     /**
-     * These files.
+     * Creates the data from file contents.
      *
-     * @param name what to call their folder in errors
-     * @param files their content by name; one with {@code /} in it is in a folder below
-     * @throws ManifestException with everything that no ConfigMap takes
+     * @param name identifies the directory in errors
+     * @param files the content by file name; a name with {@code /} denotes a file in a subdirectory
+     * @throws ManifestException listing everything that a ConfigMap cannot hold
      */
     public static ConfigFiles of(String name, Map<String, byte[]> files) {
         SortedMap<String, byte[]> here = new TreeMap<>(files);
@@ -129,7 +132,7 @@ public record ConfigFiles(SortedMap<String, String> data, SortedMap<String, Stri
                                 .decode(ByteBuffer.wrap(bytes))
                                 .toString());
             } catch (CharacterCodingException e) {
-                // no text: goes as it is
+                // not valid UTF-8, so store the file as binary data
                 others.put(file, Base64.getEncoder().encodeToString(bytes));
             }
         });
@@ -159,12 +162,12 @@ public record ConfigFiles(SortedMap<String, String> data, SortedMap<String, Stri
         return new ConfigFiles(texts, others);
     }
 
-    /** Ten hexadecimal digits, equal for equal files. */
+    /** Returns a content hash of ten hexadecimal digits. */
     public String hash() {
         return Hashes.sha256(json()).substring(0, 10);
     }
 
-    /** As JSON: the same files give the same text. */
+    /** Serializes the files as deterministic JSON. */
     public String json() {
         try {
             return ManifestJson.MAPPER.writeValueAsString(this);

@@ -10,13 +10,13 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * Manifests as they were read before {@code kubectl}'s rules held here: numbers were taken for texts, octal numbers for
- * decimal ones. A release that was begun with such a reading goes on with it; nothing else may use it.
+ * The legacy manifest parser, which does not follow {@code kubectl}'s rules: it accepts numbers as strings and reads
+ * octal numbers as decimal. Use it only to resume a release that was started with it.
  */
 final class EarlierReading {
     private EarlierReading() {}
 
-    /** The Deployment of this name, if the text holds it. */
+    /** Returns the Deployment with this name, if the text contains it. */
     static Optional<Deployment> deployment(String text, String namespace, String app) {
         LoadSettings settings = LoadSettings.builder()
                 .setMaxAliasesForCollections(200)

@@ -49,7 +49,7 @@ public final class KnownKinds {
                     CORE.stream(), Stream.of(PolicyKind.values()).map(PolicyKind::kind))
             .toList();
 
-    /** Kinds whose objects nobody stores: the server makes them when it is asked. */
+    /** Kinds whose objects are not stored, but computed by the server on request. */
     private static final List<Kind<?>> MADE = List.of(
             Kind.SELF_SUBJECT_ACCESS_REVIEW,
             Kind.SELF_SUBJECT_RULES_REVIEW,
@@ -58,7 +58,7 @@ public final class KnownKinds {
 
     private KnownKinds() {}
 
-    /** The kind of this name whose group is that of {@code apiVersion}; its version may be another one. */
+    /** Finds a kind by its name and the group of {@code apiVersion}. The version is ignored. */
     public static Optional<Kind<?>> find(String apiVersion, String kind) {
         String group = apiVersion.contains("/") ? apiVersion.substring(0, apiVersion.indexOf('/')) : "";
         return ALL.stream()
@@ -66,17 +66,17 @@ public final class KnownKinds {
                 .findFirst();
     }
 
-    /** Those whose objects are stored. */
+    /** Returns the kinds whose objects are stored. */
     public static List<Kind<?>> stored() {
         return ALL;
     }
 
-    /** Everything that has a path in the API. */
+    /** Returns all kinds that have an API path. */
     public static List<Kind<?>> served() {
         return Stream.concat(ALL.stream(), MADE.stream()).toList();
     }
 
-    /** Whether it is served, in this version. */
+    /** Whether the kind is served in this version. */
     public static boolean serves(Kind<?> kind) {
         return MADE.contains(kind) || ALL.contains(kind);
     }
@@ -90,9 +90,7 @@ public final class KnownKinds {
                 .findFirst();
     }
 
-    /**
-     * An {@code autoscaling/v1} autoscaler as {@code autoscaling/v2} writes it; the real server converts it as well.
-     */
+    /** Converts an {@code autoscaling/v1} HPA to {@code autoscaling/v2}, as the real server does. */
     static Map<String, Object> hpaFromV1(Map<String, Object> v1) {
         Map<String, Object> v2 = new LinkedHashMap<>(v1);
         v2.put("apiVersion", Kind.HPA.apiVersion());

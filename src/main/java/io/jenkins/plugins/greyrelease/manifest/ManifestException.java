@@ -2,13 +2,13 @@ package io.jenkins.plugins.greyrelease.manifest;
 
 import java.util.List;
 
-/** Manifests that cannot be used. The message names file, document and line of everything that is wrong. */
+/** Thrown for invalid manifests. The message gives the file, document and line of each problem. */
 public final class ManifestException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private static final int SHOWN = 20;
 
-    /** @param problems each with its place, at least one */
+    /** @param problems at least one, each with its location */
     public ManifestException(List<String> problems) {
         super(text(problems));
     }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 
-/** Objects as JSON and back. An explicit null means "not said", as in the real server. */
+/** Converts objects to and from JSON. An explicit null means "not set", as in the real API server. */
 public final class ManifestJson {
 
     public static final JsonMapper MAPPER = JsonMapper.builder()
@@ -19,7 +19,7 @@ public final class ManifestJson {
 
     private ManifestJson() {}
 
-    /** Where a value did not fit, such as {@code spec.replicas}. */
+    /** Returns the path of the value that could not be mapped, such as {@code spec.replicas}. */
     public static String path(JsonMappingException e) {
         StringBuilder path = new StringBuilder();
         for (JsonMappingException.Reference each : e.getPath()) {

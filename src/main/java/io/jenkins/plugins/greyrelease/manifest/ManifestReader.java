@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Turns documents into typed objects; collects what is wrong with them. */
+/** Converts YAML documents to typed objects and collects their problems. */
 final class ManifestReader {
     private static final String HPA_V1 = "autoscaling/v1";
 
@@ -31,11 +31,12 @@ final class ManifestReader {
     private final List<GenericKubernetesResource> others = new ArrayList<>();
     private final List<String> owned = new ArrayList<>();
     private final List<String> foreign = new ArrayList<>();
-    /** Where each object was read, to name both places of one that is there twice. */
+    /** The location of each object, so that a duplicate can be reported with both locations. */
     private final Map<String, String> places = new LinkedHashMap<>();
 
     /**
-     * @param folder whether files are read because they lie in a folder: what is not meant for a cluster is left out
+     * @param folder whether the files come from a directory scan, in which case documents that are not manifests are
+     *     skipped
      */
     ManifestReader(String namespace, boolean folder, List<String> problems) {
         this.namespace = namespace;
@@ -51,12 +52,15 @@ final class ManifestReader {
         return others;
     }
 
-    /** Objects with an owner, such as the pods in a dump of a running cluster; left out. */
+    /** The objects that were skipped because they have an owner, such as the pods in a dump of a running cluster. */
     List<String> owned() {
         return owned;
     }
 
-    /** Documents of a folder that no cluster takes, each with its place and what to do; left out. */
+    /**
+     * The documents in a directory that were skipped because no cluster accepts them, each with its location and a
+     * remedy.
+     */
     List<String> foreign() {
         return foreign;
     }
@@ -72,13 +76,13 @@ final class ManifestReader {
                     + e.getMessage());
         }
         if (problems.size() > before && OtherFiles.isTemplate(text)) {
-            // each placeholder is a problem of its own, and none of them says what is going on
+            // replace the errors for the individual placeholders, because none of them explains the real cause
             problems.subList(before, problems.size()).clear();
             problems.add(file + ": " + OtherFiles.template(file));
         }
     }
 
-    /** @param line of what is spoken of, from 1 */
+    /** @param line the 1-based line number */
     private record Place(String file, int document, int line) {
         Place at(YamlNode node) {
             return new Place(file, document, node.line());
@@ -118,7 +122,7 @@ final class ManifestReader {
         }
     }
 
-    /** An error if somebody named the file, a remark if it only lies in the folder. */
+    /** Records an error if the user named the file explicitly, and a remark if it was only found in a directory. */
     private void leaveOut(Place place, String why) {
         (folder ? foreign : problems).add(place + ": " + why);
     }
@@ -196,9 +200,9 @@ final class ManifestReader {
     }
 
     /**
-     * The object, or null after a problem.
+     * Returns the object, or null after recording a problem.
      *
-     * @param old whether it is an autoscaler of the first version, which becomes one of the second
+     * @param old whether the object is an autoscaling/v1 HPA, which is converted to v2
      */
     private @CheckForNull HasMetadata converted(
             Place place, Mapping node, boolean old, Class<? extends HasMetadata> type) {

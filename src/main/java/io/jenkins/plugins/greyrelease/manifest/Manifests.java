@@ -15,15 +15,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Ordinary Kubernetes manifests: what a user has in files.
+ * The Kubernetes manifests that a user provides in files.
  *
- * @param objects those that a release knows, in the files' order, each with a namespace if its kind has one
- * @param others kinds that it does not know; kept, and ignored
- * @param remarks what a person should know, at most one for each reason
+ * @param objects the objects of known kinds, in file order, with the namespace set for namespaced kinds
+ * @param others the objects of unknown kinds, which are kept but ignored
+ * @param remarks warnings for the user, at most one per cause
  */
 public record Manifests(List<HasMetadata> objects, List<GenericKubernetesResource> others, List<String> remarks) {
 
-    /** The biggest file that is read, in bytes. */
+    /** The maximum file size in bytes. */
     public static final int BIGGEST = 8 * 1024 * 1024;
 
     public Manifests {
@@ -33,10 +33,10 @@ public record Manifests(List<HasMetadata> objects, List<GenericKubernetesResourc
     }
 
     /**
-     * Loads a file, or all {@code .yaml}, {@code .yml} and {@code .json} files that lie directly in a directory.
+     * Loads a file, or all {@code .yaml}, {@code .yml} and {@code .json} files directly in a directory.
      *
-     * @param namespace of objects that name none
-     * @throws ManifestException if anything cannot be read; it says all of it
+     * @param namespace the default for objects without a namespace
+     * @throws ManifestException listing all problems
      */
     public static Manifests load(Path path, String namespace) {
         List<String> problems = new ArrayList<>();
@@ -51,11 +51,11 @@ public record Manifests(List<HasMetadata> objects, List<GenericKubernetesResourc
     }
 
     /**
-     * Reads YAML or JSON.
+     * Parses YAML or JSON.
      *
-     * @param file what to call it in errors
-     * @param namespace of objects that name none
-     * @throws ManifestException if anything cannot be read; it says all of it
+     * @param file identifies the source in errors
+     * @param namespace the default for objects without a namespace
+     * @throws ManifestException listing all problems
      */
     public static Manifests parse(String file, String text, String namespace) {
         List<String> problems = new ArrayList<>();
@@ -82,7 +82,7 @@ public record Manifests(List<HasMetadata> objects, List<GenericKubernetesResourc
         }
     }
 
-    /** The text, or null after a problem. */
+    /** Returns the file's text, or null after recording a problem. */
     private static @CheckForNull String text(Path file, List<String> problems) {
         try {
             if (!Files.exists(file)) {

@@ -14,12 +14,12 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import java.util.Map;
 
 /**
- * Which lists a strategic merge patch merges, and by which field of their elements: the {@code patchStrategy} and
- * {@code patchMergeKey} of Kubernetes' own types. All other lists are replaced.
+ * Defines which lists a strategic merge patch merges, and by which field. It mirrors the {@code patchStrategy} and
+ * {@code patchMergeKey} of the Kubernetes types. All other lists are replaced.
  */
 final class MergeKeys {
 
-    /** The key of lists whose elements are single values. */
+    /** The merge key for lists of scalar values. */
     static final String ITSELF = "";
 
     private static final Map<String, String> CONTAINER =
@@ -54,7 +54,7 @@ final class MergeKeys {
 
     private MergeKeys() {}
 
-    /** The field that tells the elements of the list apart; null for a list that is replaced whole. */
+    /** Returns a list's merge key, or null if the list is replaced as a whole. */
     static String of(JavaType owner, String field) {
         Class<?> model = owner == null ? Object.class : owner.getRawClass();
         if (field.equals("conditions") && model.getSimpleName().endsWith("Status")) {
@@ -63,12 +63,12 @@ final class MergeKeys {
         return KEYS.getOrDefault(model, Map.of()).get(field);
     }
 
-    /** Whether an object is replaced whole, as no list, but as a list without a key is. */
+    /** Whether an object-valued field is replaced as a whole, like a list without a merge key. */
     static boolean replaced(JavaType owner, String field) {
         return owner != null && owner.getRawClass() == PodDisruptionBudgetSpec.class && field.equals("selector");
     }
 
-    /** The type of what the field holds, of its elements if it is a list or a map; null where it is not known. */
+    /** Returns a field's type, or its element type if it is a list or map. Returns null if the type is unknown. */
     static @CheckForNull JavaType inside(JavaType owner, String field) {
         if (owner == null) {
             return null;

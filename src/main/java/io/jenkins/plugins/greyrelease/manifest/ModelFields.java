@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The fields that a kind's model has in JSON, with their types. */
+/** Lists the JSON fields of a model class and their types. */
 public final class ModelFields {
 
     private static final ClassValue<Map<String, JavaType>> KNOWN = new ClassValue<>() {
@@ -25,7 +25,7 @@ public final class ModelFields {
 
     private ModelFields() {}
 
-    /** By name. */
+    /** Returns the field types by field name. */
     public static Map<String, JavaType> of(Class<?> model) {
         return KNOWN.get(model);
     }

@@ -6,18 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** The Deployment in the file that {@code canaryBatch}'s {@code manifest} names. */
+/** Reads the Deployment from the {@code manifest} file of {@code canaryBatch}. */
 public final class NewDeployment {
     private NewDeployment() {}
 
     /**
-     * Reads it.
+     * Parses the file and returns the app's Deployment.
      *
-     * @param path what to call the file in errors
-     * @param namespace of objects that name none
+     * @param path identifies the file in errors
+     * @param namespace the default for objects without a namespace
      * @param app the Deployment's name
-     * @throws ManifestException if it cannot be read
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException if it does not hold the app exactly once
+     * @throws ManifestException if the file is invalid
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException if the file does not contain the app exactly
+     *     once
      */
     public static Deployment read(String path, String text, String namespace, String app) {
         List<Deployment> found = Manifests.parse(path, text, namespace).objects().stream()
@@ -35,14 +36,14 @@ public final class NewDeployment {
     }
 
     /**
-     * The same as a release was begun with before manifests were read as {@code kubectl} reads them, to find that
-     * release again; empty if the file could not be read then.
+     * Reads the Deployment with the legacy parser, to find a release that was started with that parser. Empty if the
+     * legacy parser rejects the file.
      */
     public static Optional<Deployment> asReadBefore(String text, String namespace, String app) {
         try {
             return EarlierReading.deployment(text, namespace, app);
         } catch (YamlEngineException | IllegalArgumentException e) {
-            // refused then, so no release was begun with it
+            // the legacy parser rejects the file, so no release was started with it
             return Optional.empty();
         }
     }

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Shallow copies of model objects with one field changed. The model's own builders copy the whole tree, which a
- * simulated day cannot afford for each write of a status; since stored objects are never changed in place, copies may
- * share what they have in common.
+ * Makes shallow copies of model objects with one field changed. The models' builders make deep copies, which is too
+ * slow for every status write in a simulated day. Stored objects are never mutated, so copies can safely share their
+ * unchanged parts.
  */
 public final class ObjectShape {
 
@@ -25,9 +25,9 @@ public final class ObjectShape {
 
     private final Constructor<?> constructor;
     private final Map<String, Field> fields = new LinkedHashMap<>();
-    /** The same fields, for copies. */
+    /** The same fields as an array, for fast copying. */
     private final Field[] all;
-    /** Which of them the constructor fills. Most of the others stay null, and need not be copied. */
+    /** Whether the constructor initializes each field. Most other fields stay null and need not be copied. */
     private final boolean[] filled;
 
     private ObjectShape(Class<?> type) {
@@ -36,7 +36,7 @@ public final class ObjectShape {
         } catch (NoSuchMethodException e) {
             throw new IllegalArgumentException("not a model class: " + type, e);
         }
-        constructor.setAccessible(true); // otherwise each call looks for its caller
+        constructor.setAccessible(true); // avoids a caller access check on every call
         for (Class<?> each = type; each != Object.class; each = each.getSuperclass()) {
             for (Field field : each.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers())) {
@@ -68,7 +68,7 @@ public final class ObjectShape {
         return SHAPES.get(type).fields.keySet();
     }
 
-    /** The field's value, null if the class does not have it. Parts of custom resources are maps. */
+    /** Returns a field's value, or null if the class has no such field. Nested parts of custom resources are maps. */
     public static @CheckForNull Object get(Object object, String name) {
         if (object instanceof Map<?, ?> map) {
             return map.get(name);
@@ -86,7 +86,7 @@ public final class ObjectShape {
         }
     }
 
-    /** A shallow copy. */
+    /** Returns a shallow copy. */
     public static <T> T copy(T object) {
         ObjectShape shape = SHAPES.get(object.getClass());
         try {
@@ -111,7 +111,7 @@ public final class ObjectShape {
         return copy;
     }
 
-    /** Changes a field in place; only for a copy that nobody else has yet. */
+    /** Sets a field in place. Use this only on a copy that has not been shared yet. */
     public static void set(Object fresh, String name, Object value) {
         Field field = SHAPES.get(fresh.getClass()).fields.get(name);
         try {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  */
 final class OlderVersions {
 
-    /** By group and kind. The versions of policies are in {@link PolicyKind}. */
+    /** Keyed by group and kind. The versions of policies are in {@link PolicyKind}. */
     private static final Map<String, Set<String>> VERSIONS = Map.of(
             "networking.istio.io/VirtualService", Set.of("v1beta1", "v1alpha3"),
             "gateway.networking.k8s.io/HTTPRoute", Set.of("v1beta1", "v1alpha2"),
@@ -25,7 +25,7 @@ final class OlderVersions {
 
     private OlderVersions() {}
 
-    /** Whether a manifest with this {@code apiVersion}, of the kind's group, can be read as the kind. */
+    /** Whether a manifest with this {@code apiVersion} can be read as the given kind. The group must already match. */
     static boolean isReadableAs(Kind<?> kind, String apiVersion) {
         String version = apiVersion.substring(apiVersion.indexOf('/') + 1);
         return VERSIONS.getOrDefault(kind.group() + "/" + kind.kind(), Set.of()).contains(version)

@@ -12,16 +12,22 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** YAML that people keep beside their manifests, or had before them, and the command that makes manifests of it. */
+/**
+ * Recognizes YAML files that are not usable manifests, such as Helm charts, kustomizations and removed API versions,
+ * and suggests the command that converts them.
+ */
 final class OtherFiles {
-    /** A placeholder where YAML has a value or a line of its own; in quotes it may be text that is meant so. */
+    /**
+     * Matches a template placeholder in place of a value or on its own line. Quoted placeholders are ignored, because
+     * they may be intended as text.
+     */
     private static final Pattern PLACEHOLDER = Pattern.compile("(?m)(?:^|[:-][ \\t])[ \\t]*\\{\\{");
 
     private static final Pattern KUSTOMIZATION = Pattern.compile("(?i)kustomization(\\.ya?ml)?");
     private static final Pattern VALUES = Pattern.compile("(?i)(values.*|chart)\\.ya?ml");
     private static final Set<String> OF_KUSTOMIZATIONS =
             Set.of("resources", "bases", "namePrefix", "configMapGenerator", "patchesStrategicMerge", "patches");
-    /** Built-in kinds that had other versions once, by the one that clusters serve. */
+    /** Built-in kinds that have removed API versions, keyed by the version that clusters serve. */
     private static final Map<String, Set<String>> SERVED = Map.of(
             "admissionregistration.k8s.io/v1", Set.of("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"),
             "apiextensions.k8s.io/v1", Set.of("CustomResourceDefinition"),
@@ -35,12 +41,12 @@ final class OtherFiles {
             "storage.k8s.io/v1",
                     Set.of("CSIDriver", "CSINode", "CSIStorageCapacity", "StorageClass", "VolumeAttachment"));
 
-    /** What {@code kubectl convert} does not know. */
+    /** The kinds that {@code kubectl convert} does not support. */
     private static final Set<String> NOT_CONVERTED = Set.of("APIService", "CustomResourceDefinition");
 
     private OtherFiles() {}
 
-    /** What a document is that no cluster takes, if it is known. */
+    /** Returns an explanation if the document is a recognized type that no cluster accepts. */
     static Optional<String> known(String file, String apiVersion, String kind, Mapping document) {
         Set<String> keys = document.entries().stream()
                 .filter(each -> each.key() instanceof Scalar)
@@ -71,8 +77,8 @@ final class OtherFiles {
     }
 
     /**
-     * The kind that was meant, if this is a known one written wrong. Kinds that only resemble each other, such as
-     * PersistentVolume and PersistentVolumeClaim, differ by more than a letter in length.
+     * Returns the intended kind if this looks like a misspelling of a known one. Distinct but similar kinds, such as
+     * PersistentVolume and PersistentVolumeClaim, differ in length by more than one letter.
      */
     static Optional<String> meant(String apiVersion, String kind) {
         String plain = Normalizer.normalize(kind, Normalizer.Form.NFKC);
@@ -83,7 +89,7 @@ final class OtherFiles {
         return ProcessNames.nearest(plain, known).filter(name -> Math.abs(name.length() - plain.length()) <= 1);
     }
 
-    /** Whether a file that cannot be read has placeholders of Helm. */
+    /** Whether an unparsable file contains Helm placeholders. */
     static boolean isTemplate(String text) {
         return PLACEHOLDER.matcher(text).find();
     }
@@ -95,7 +101,7 @@ final class OtherFiles {
                 + " template " + quoted(chart.isEmpty() ? "." : chart) + " > manifests.yaml";
     }
 
-    /** The version that took the place of one which clusters serve no more. */
+    /** Returns the API version that replaces one that clusters no longer serve. */
     static Optional<String> successor(String apiVersion, String kind) {
         return SERVED.entrySet().stream()
                 .filter(each -> each.getValue().contains(kind))

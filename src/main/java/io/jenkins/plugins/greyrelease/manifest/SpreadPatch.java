@@ -9,16 +9,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The patch of a pod template that spreads its pods over racks. The same for every app: all pods are selected, and of
- * these the ones of the same version count, since the hash of their template is among their labels. So the new version
- * is spread by itself while the old one goes.
+ * The pod template patch that spreads pods over racks. It is the same for every app: the selector matches all pods, and
+ * {@code matchLabelKeys} narrows that to pods with the same template hash. The new version is therefore spread
+ * independently of the old one.
  *
- * <p>It is a wish. As a condition it would leave pods without a node when a rack is full or drained.
+ * <p>The constraint is only a preference. A required constraint would leave pods unschedulable when a rack is full or
+ * drained.
  */
 public final class SpreadPatch {
     private SpreadPatch() {}
 
-    /** As {@code canaryBatch} takes it; of classes that a running pipeline can store. */
+    /**
+     * Returns the patch as a {@code canaryBatch} argument, using only classes that a running pipeline can serialize.
+     */
     public static Map<String, Object> over(String label) {
         Map<String, Object> constraint = new LinkedHashMap<>();
         constraint.put("topologyKey", label);

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Kubernetes' strategic merge patch: like a merge patch, but the lists of {@link MergeKeys} merge by a key of their
- * elements. Directives: {@code $patch}, {@code $retainKeys}, {@code $setElementOrder/…} and
- * {@code $deleteFromPrimitiveList/…}.
+ * Implements the Kubernetes strategic merge patch. It works like a merge patch, except that the lists in
+ * {@link MergeKeys} are merged by key. The supported directives are {@code $patch}, {@code $retainKeys},
+ * {@code $setElementOrder/…} and {@code $deleteFromPrimitiveList/…}.
  */
 public final class StrategicMerge {
 
@@ -26,7 +26,7 @@ public final class StrategicMerge {
     private static final String ORDER = "$setElementOrder/";
     private static final String DELETE_FROM = "$deleteFromPrimitiveList/";
 
-    /** A patch that cannot be applied; the message is the server's. */
+    /** Thrown if a patch cannot be applied. The message matches the API server's. */
     public static final class BadPatch extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -38,10 +38,10 @@ public final class StrategicMerge {
     private StrategicMerge() {}
 
     /**
-     * Changes and returns the target; the patch is used up.
+     * Patches the target in place and returns it. The patch may be modified and must not be reused.
      *
-     * @param model the target's class, which decides on its lists
-     * @throws BadPatch if the server would not apply it
+     * @param model the target's class, which determines how lists are merged
+     * @throws BadPatch if the server would reject the patch
      */
     public static ObjectNode apply(Class<?> model, ObjectNode target, ObjectNode patch) {
         return apply(ManifestJson.MAPPER.constructType(model), target, patch);
@@ -61,7 +61,7 @@ public final class StrategicMerge {
             if (name.startsWith(DELETE_FROM)) {
                 deleteFrom(target, name.substring(DELETE_FROM.length()), field.getValue());
             } else if (name.startsWith(ORDER)) {
-                // with its list, if the patch has that
+                // if the patch also contains the list, the order is applied together with the list
                 String ordered = name.substring(ORDER.length());
                 if (!patch.has(ordered)) {
                     order(MergeKeys.of(type, ordered), target, ordered, target.get(ordered), field.getValue());
@@ -132,7 +132,7 @@ public final class StrategicMerge {
         return array(ordered(key, merged, wanted, elements(old)));
     }
 
-    /** Puts the list into the wanted order. */
+    /** Applies a {@code $setElementOrder} directive. */
     private static void order(String key, ObjectNode target, String name, JsonNode before, JsonNode wanted) {
         if (!wanted.isArray() || key == null) {
             throw new BadPatch("invalid patch format of setElementOrder list");
@@ -157,7 +157,9 @@ public final class StrategicMerge {
         }
     }
 
-    /** The elements that the patch names stand in its order, the others where the server had them. */
+    /**
+     * Sorts the elements that the patch names in patch order, and keeps the others in their positions on the server.
+     */
     private static List<JsonNode> ordered(String key, List<JsonNode> all, List<JsonNode> order, List<JsonNode> server) {
         List<JsonNode> named = new ArrayList<>(all);
         named.removeIf(each -> indexOf(order, key, id(each, key)) < 0);
@@ -211,7 +213,7 @@ public final class StrategicMerge {
         }
     }
 
-    /** What tells an element from the others of its list. */
+    /** Returns the merge key value that identifies an element in its list. */
     private static JsonNode id(JsonNode element, String key) {
         if (key.equals(MergeKeys.ITSELF)) {
             return element;
@@ -231,12 +233,15 @@ public final class StrategicMerge {
         return -1;
     }
 
-    /** Whatever the size of the Java numbers on either side. */
+    /** Compares two values regardless of their Java number types. */
     private static boolean same(JsonNode one, JsonNode other) {
         return one.getNodeType() == other.getNodeType() && one.asText().equals(other.asText());
     }
 
-    /** A patch without a target is the value itself, without nulls and directives; null if nothing is left of it. */
+    /**
+     * Returns the value for a patch that has no target: the patch without nulls and directives, or null if nothing
+     * remains.
+     */
     private static @CheckForNull JsonNode clean(JsonNode patch) {
         if (patch instanceof ObjectNode object) {
             if (object.has(PATCH)) {

@@ -8,7 +8,7 @@ import io.jenkins.plugins.greyrelease.yaml.YamlNode;
 import java.util.Collection;
 import java.util.function.BiConsumer;
 
-/** Refuses what {@code kubectl} refuses, and says how to write it. */
+/** Rejects the input that {@code kubectl} rejects, and suggests corrections. */
 final class Strictness implements ModelReader.Findings {
     private final String kind;
     private final BiConsumer<YamlNode, String> problems;

@@ -30,10 +30,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A strategic merge patch of a Deployment's pod template, as {@code kubectl patch deployment --patch-file} takes it:
- * the change stands below {@code spec.template}.
+ * A strategic merge patch of a Deployment's pod template. The input has the format of
+ * {@code kubectl patch deployment --patch-file}, with all changes under {@code spec.template}.
  *
- * @param json what stands there; the same patch is the same text
+ * @param json the content of {@code spec.template} as canonical JSON
  * @param basis the {@link #sizing} of each template that the patch was computed for; empty if it fits any template
  */
 public record TemplatePatch(String json, Set<String> basis) {
@@ -45,7 +45,7 @@ public record TemplatePatch(String json, Set<String> basis) {
     private static final String TEMPLATE = "template";
     private static final String IMAGE = "image";
 
-    /** What instructions of a patch begin with, such as {@code $patch: delete}. */
+    /** The prefix of patch directives such as {@code $patch: delete}. */
     private static final String DIRECTIVE = "$";
 
     public TemplatePatch {
@@ -53,10 +53,10 @@ public record TemplatePatch(String json, Set<String> basis) {
     }
 
     /**
-     * Reads YAML or JSON.
+     * Parses YAML or JSON.
      *
-     * @param name what to call it in errors
-     * @throws ManifestException with everything in it that is no such patch
+     * @param name identifies the source in errors
+     * @throws ManifestException listing all problems
      */
     public static TemplatePatch read(String name, String text) {
         List<String> problems = new ArrayList<>();
@@ -87,7 +87,7 @@ public record TemplatePatch(String json, Set<String> basis) {
         return new TemplatePatch(text(template), Set.of());
     }
 
-    /** Says what is wrong, but for what only patches have. */
+    /** Collects validation errors, but allows patch directives. */
     private record Findings(String name, List<String> problems) implements ModelReader.Findings {
         private void add(YamlNode at, String problem) {
             problems.add(name + ", line " + at.line() + ": " + problem);
@@ -165,12 +165,12 @@ public record TemplatePatch(String json, Set<String> basis) {
                 && !sizing(applied(template)).equals(sizing(template));
     }
 
-    /** Ten hexadecimal digits, equal for equal patches. */
+    /** Returns a content hash of ten hexadecimal digits. */
     public String hash() {
         return Hashes.sha256(json).substring(0, 10);
     }
 
-    /** The labels and annotations of the pods that it sets or takes away. */
+    /** Returns the keys of the pod labels and annotations that the patch sets or removes. */
     public Set<String> keys() {
         Set<String> keys = new TreeSet<>();
         JsonNode metadata = tree().path("metadata");
@@ -179,7 +179,9 @@ public record TemplatePatch(String json, Set<String> basis) {
         return keys;
     }
 
-    /** The containers that it changes and does not bring: their image is that which runs. */
+    /**
+     * Returns the containers that the patch changes without setting an image, so that they keep their current image.
+     */
     public List<String> changed() {
         return containers(tree())
                 .filter(each -> !each.path(IMAGE).isTextual() && !each.has("$patch"))
@@ -187,7 +189,7 @@ public record TemplatePatch(String json, Set<String> basis) {
                 .toList();
     }
 
-    /** The images that it names, each once. */
+    /** Returns the distinct images that the patch sets. */
     public List<String> images() {
         return containers(tree())
                 .map(each -> each.path(IMAGE))
@@ -197,7 +199,7 @@ public record TemplatePatch(String json, Set<String> basis) {
                 .toList();
     }
 
-    /** The same with other images in their place. */
+    /** Returns a copy with the images replaced. */
     public TemplatePatch withImages(UnaryOperator<String> other) {
         ObjectNode tree = tree();
         containers(tree).filter(each -> each.path(IMAGE).isTextual()).forEach(each -> ((ObjectNode) each)
@@ -210,7 +212,7 @@ public record TemplatePatch(String json, Set<String> basis) {
         return Stream.concat(Json.elements(spec.path("initContainers")), Json.elements(spec.path("containers")));
     }
 
-    /** Without instructions that came in with a new item; the server drops them as fields that it does not know. */
+    /** Removes directives that were copied in with a new list item. The server drops them as unknown fields. */
     private static JsonNode plain(JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.remove(
@@ -221,9 +223,9 @@ public record TemplatePatch(String json, Set<String> basis) {
     }
 
     /**
-     * The template as the API server would leave it.
+     * Applies the patch as the API server would.
      *
-     * @throws ManifestException if the server would not apply the patch
+     * @throws ManifestException if the server would reject the patch
      */
     public PodTemplateSpec applied(PodTemplateSpec template) {
         try {

@@ -38,7 +38,7 @@ class TicketsTest {
     private ControllerProcess life = new ControllerProcess();
     private Tickets tickets = process();
 
-    /** What outlives a process. */
+    /** An in-memory store that survives a simulated restart. */
     private static final class Disk implements LinkStore<TicketLink> {
         final Map<String, TicketLink> links = new LinkedHashMap<>();
 
@@ -238,8 +238,8 @@ class TicketsTest {
     }
 
     /**
-     * After a restart the step ties its ticket once more, and releases tell of what happens, before anybody looks for
-     * what was left.
+     * After a restart, the step may link its ticket again and releases may send events before the stored links are
+     * resumed.
      */
     @Test
     void whoeverComesFirstAfterARestartLosesNothingThatTheTicketIsToBeTold() {
@@ -276,7 +276,8 @@ class TicketsTest {
     }
 
     /**
-     * Whatever is restarted or fails in between: one comment, each line in it once and in order, the ticket settled.
+     * After any sequence of restarts and failures there is one comment, each line appears once and in order, and the
+     * ticket has been transitioned.
      */
     @Property(tries = 30)
     void theCommentStaysOneAndWhole(@ForAll @Size(min = 1, max = 25) List<@IntRange(max = 6) Integer> acts) {
