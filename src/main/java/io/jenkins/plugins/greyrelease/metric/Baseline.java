@@ -3,8 +3,8 @@ package io.jenkins.plugins.greyrelease.metric;
 /**
  * An earlier measurement of the old version in one cluster.
  *
- * @param all requests, or seconds of logs
- * @param bad those that count against a version
+ * @param all the number of requests, or of seconds of logs
+ * @param bad how many of them count against the version
  * @param load see {@link ClusterTraffic#stableLoad}
  */
 public record Baseline(long all, long bad, double load) {

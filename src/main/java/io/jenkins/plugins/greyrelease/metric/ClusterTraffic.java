@@ -12,15 +12,15 @@ import java.util.Optional;
  * @param baseline the last measurement of the old version in this release
  */
 public record ClusterTraffic(OldVersion old, double canaryLoad, double stableLoad, Optional<Baseline> baseline) {
-    /** Nothing is known about the routes, and there is no earlier measurement. */
+    /** Used when the routes are unknown and there is no earlier measurement. */
     static final ClusterTraffic UNKNOWN = new ClusterTraffic(OldVersion.UNKNOWN, 1, 1, Optional.empty());
 
     /** Whether the old version gets requests, according to the release. */
     public enum OldVersion {
         SERVING,
-        /** It has no pods, or the routes send it no requests. */
+        /** The old version has no pods, or the routes send it no requests. */
         IDLE,
-        /** Only its counters can show it. */
+        /** Only the old version's counters can show whether it gets requests. */
         UNKNOWN
     }
 
@@ -29,8 +29,8 @@ public record ClusterTraffic(OldVersion old, double canaryLoad, double stableLoa
     }
 
     /**
-     * How many times the rate of an old pod with the given load an equal new pod may have. It is never below 1, because
-     * some log lines do not depend on requests.
+     * The factor by which the rate of an equally healthy new pod may exceed the rate of an old pod with the given load.
+     * The factor is never below 1, because some log lines do not depend on requests.
      */
     double allowance(double oldLoad) {
         return oldLoad > 0 ? Math.max(1, canaryLoad / oldLoad) : 1;

@@ -1,10 +1,9 @@
 package io.jenkins.plugins.greyrelease.metric;
 
 /**
- * A pod whose requests are counted, or a Service as one gateway pod counts it.
+ * A pod whose requests are counted, or a Service as counted by one gateway pod.
  *
- * @param cluster the name of its cluster
- * @param name unique in the cluster
- * @param canary whether it runs the new version
+ * @param name unique within the cluster
+ * @param canary whether the pod runs the new version
  */
 public record CountedPod(String cluster, String name, boolean canary) {}

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * Specifies which requests count against a version.
  *
- * @param slowerThan requests that took longer; empty: requests that failed
+ * @param slowerThan count requests that took longer than this; if empty, count failed requests
  * @param preset the exporter whose metric names apply
  * @param own custom counters, in the query language of the server
  * @param labels label names; only Prometheus uses them
@@ -19,7 +19,7 @@ public record CountedRequests(Optional<Duration> slowerThan, Preset preset, Opti
     /** Placeholder for the matcher that selects the release's Services, in counters of a gateway. */
     public static final String SERVICES = "SERVICES";
 
-    /** With the default label names. */
+    /** Uses the default label names. */
     public CountedRequests(Optional<Duration> slowerThan, Preset preset, Optional<Own> own) {
         this(slowerThan, preset, own, SeriesLabels.DEFAULT);
     }
@@ -32,7 +32,7 @@ public record CountedRequests(Optional<Duration> slowerThan, Preset preset, Opti
      */
     public record Own(String requests, String bad) {}
 
-    /** A text that is equal for gates that count the same requests. */
+    /** Returns a string that is equal for gates that count the same requests. */
     public String describe() {
         CounterQueries queries = CounterQueries.of(this);
         return queries.all() + " " + queries.part();

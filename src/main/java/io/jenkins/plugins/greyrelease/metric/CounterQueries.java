@@ -24,7 +24,7 @@ public record CounterQueries(String all, String part, boolean partIsGood) {
     private static final String ALL = "all";
     private static final String PART = "part";
 
-    /** Probes and scrapes. An idle pod answers them too, so they are no evidence for a version. */
+    /** Paths of probes and scrapes. An idle pod serves them too, so they are no evidence of a version's health. */
     private static final String PROBES =
             "\"/(actuator.*|metrics/?|prometheus|health(z|check)?(/.*)?|live(z|ness)?|ready|readyz|readiness|ping)\"";
 
@@ -33,7 +33,7 @@ public record CounterQueries(String all, String part, boolean partIsGood) {
     /** The gRPC statuses that correspond to HTTP 5xx or 429, by number. */
     private static final String GRPC_NUMBERS = "2|4|8|12|13|14|15";
 
-    /** The same by name. Go writes {@code DataLoss} and Java writes {@code DATA_LOSS}. */
+    /** The same statuses by name. Go writes {@code DataLoss} and Java writes {@code DATA_LOSS}. */
     private static final String GRPC_NAMES = "(?i)unknown|deadline_?exceeded|resource_?exhausted|unimplemented"
             + "|internal|unavailable|data_?loss|" + GRPC_NUMBERS;
 
@@ -202,8 +202,8 @@ public record CounterQueries(String all, String part, boolean partIsGood) {
     /**
      * The values of both counters in one cluster, by pod or Service.
      *
-     * @param all of {@link CounterQueries#all}
-     * @param part of {@link CounterQueries#part}
+     * @param all the values of {@link CounterQueries#all}
+     * @param part the values of {@link CounterQueries#part}
      */
     record Values(Map<String, Double> all, Map<String, Double> part) {}
 

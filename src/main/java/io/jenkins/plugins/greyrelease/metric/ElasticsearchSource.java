@@ -22,14 +22,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Documents in Elasticsearch or OpenSearch, one for each request, such as an access log that Filebeat or Fluent Bit has
- * sent there. The path of the address names the index. Queries are in the language of {@code query_string}.
+ * Counts documents in Elasticsearch or OpenSearch. Each document represents one request, as in an access log shipped by
+ * Filebeat or Fluent Bit. The path of the URL names the index. Queries use the {@code query_string} syntax.
  */
 @Extension
 public final class ElasticsearchSource implements MetricSource {
     private static final String TIME = "@timestamp";
 
-    /** Elasticsearch Common Schema: the status of an answer, and how long it took in nanoseconds. */
+    /** The Elastic Common Schema fields for the response status and the request duration in nanoseconds. */
     private static final String STATUS = "http.response.status_code";
 
     private static final String TOOK = "event.duration";
@@ -40,18 +40,13 @@ public final class ElasticsearchSource implements MetricSource {
 
     private static final Pattern FIELD = Pattern.compile("(?<![^\\s(+!-])([@\\w][\\w.-]*+):([\\w.@-]*+)");
 
-    /** More than an app has; a search may return 65,536 buckets. */
+    /** More pods than any app has. A search may return up to 65,536 buckets. */
     private static final int MOST_PODS = 10_000;
 
-    /**
-     * Where a document says which pod it is from.
-     *
-     * @param pod field with the name of the pod
-     * @param namespace and of its namespace
-     */
+    /** The names of the fields that identify the pod that a document came from. */
     private record Fields(String pod, String namespace) {}
 
-    /** As Filebeat, Fluent Bit and OpenTelemetry write them, each with and without a template for its index. */
+    /** The field names that Filebeat, Fluent Bit and OpenTelemetry use, with and without an index template. */
     private static final List<Fields> KNOWN = List.of(
             new Fields("kubernetes.pod.name", "kubernetes.namespace"),
             new Fields("kubernetes.pod.name.keyword", "kubernetes.namespace.keyword"),
@@ -148,7 +143,7 @@ public final class ElasticsearchSource implements MetricSource {
                         + " fields " + KNOWN.stream().map(Fields::pod).collect(Collectors.joining(", "))));
     }
 
-    /** Whether documents can be counted by it, in each index that has it. */
+    /** Whether the field is aggregatable in every index that has it. */
     private static boolean isWhole(JsonNode types) {
         return !types.isEmpty()
                 && types.properties().stream()

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Any server that answers a {@code GET} with JSON: <code>{"pods": {"cart-79445f78d9-abcde": {"requests": 1200, "bad":
- * 3}}}</code>. What is asked stands in the query, see {@code docs/gates.md}.
+ * Reads counts from any server that responds to a {@code GET} with JSON of this form: <code>{"pods":
+ * {"cart-79445f78d9-abcde": {"requests": 1200, "bad": 3}}}</code>. See {@code docs/gates.md} for the query parameters.
  */
 @Extension
 public final class HttpSource implements MetricSource {

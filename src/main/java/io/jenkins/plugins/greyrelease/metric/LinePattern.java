@@ -4,38 +4,36 @@ import io.jenkins.plugins.greyrelease.runtime.AdvisedException;
 import java.util.regex.Pattern;
 
 /**
- * Finds an expression in lines of a log. Some expressions, such as {@code a*a*a*a*b}, try for hours on a line that does
- * not match: this one gives up.
+ * Searches log lines for a regular expression, with a limit on backtracking. Without the limit, an expression such as
+ * {@code a*a*a*a*b} can run for hours on a line that does not match.
  */
 public final class LinePattern {
-    /** What an expression may look at in one line. */
+    /** The maximum number of character reads while matching one line. */
     private static final int MOST_LOOKS = 200_000;
 
     private static final int LONGEST = 4000;
 
     private final Pattern pattern;
 
-    /** @param expression as {@link Pattern} reads it */
     public LinePattern(Pattern expression) {
         this.pattern = expression;
     }
 
-    /** The regular expression. */
     public String expression() {
         return pattern.pattern();
     }
 
     /**
-     * Whether it is in the first {@value #LONGEST} characters of a line.
+     * Whether the pattern occurs in the first {@value #LONGEST} characters of a line.
      *
-     * @throws IllegalStateException if it takes too long to say so
+     * @throws IllegalStateException if matching exceeds the limit on character reads
      */
     boolean in(String line) {
         return pattern.matcher(new CountedText(line.substring(0, Math.min(LONGEST, line.length()))))
                 .find();
     }
 
-    /** A text that can be looked at so often. */
+    /** A character sequence that throws after too many reads. */
     private final class CountedText implements CharSequence {
         private final String text;
         private int looks;

@@ -11,13 +11,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Follows the log of a pod and counts the seconds in which a line matched. Seconds, not lines: one error often writes
- * many lines, and the test takes each count for an event of its own.
+ * Follows the log of a pod and counts the seconds in which a line matched. It counts seconds instead of lines because
+ * one error often writes many lines, and the statistical test treats each count as an independent event.
  *
  * <p>Thread-safe.
  */
 final class LogCounter implements LogListener {
-    /** What is read between two looks; the rest of that time does not count. */
+    /** The maximum number of characters to read between two polls. The rest of the interval is not counted. */
     private static final int MOST_CHARACTERS = 5_000_000;
 
     private final Cluster cluster;
@@ -33,7 +33,7 @@ final class LogCounter implements LogListener {
     private int characters;
     private Optional<IllegalStateException> trouble = Optional.empty();
 
-    /** @param source whose log; its time does not matter */
+    /** @param source the log to follow; its start time is ignored */
     LogCounter(Cluster cluster, LogSource source, LinePattern pattern, Scheduler scheduler) {
         this.cluster = cluster;
         this.source = source;
@@ -41,7 +41,7 @@ final class LogCounter implements LogListener {
         this.scheduler = scheduler;
     }
 
-    /** What was counted since the first call; reads on if the log has broken off. */
+    /** Returns the counts since the first call. Reopens the log stream if it was closed. */
     synchronized PodCount count() {
         pass();
         characters = 0;
@@ -60,7 +60,8 @@ final class LogCounter implements LogListener {
     }
 
     /**
-     * Why it could not be read since the last {@link #count}; empty: it could, or its container is just not running.
+     * Returns the reason why the log could not be read since the last {@link #count}. Empty if the log was read, or if
+     * the container is merely not running.
      */
     synchronized Optional<IllegalStateException> trouble() {
         return trouble;
@@ -86,7 +87,7 @@ final class LogCounter implements LogListener {
         }
         characters += text.length();
         try {
-            // lines come again after a break
+            // Lines are delivered again after a reconnect.
             if (at.getEpochSecond() > lastMatch && pattern.in(text)) {
                 lastMatch = at.getEpochSecond();
                 matched++;

@@ -178,7 +178,7 @@ public record Measurement(
         return Math.min(shared.canary(), shared.stable()) >= minimum && 2 * uncompared <= shared.canary();
     }
 
-    /** Whether the conclusion rests on an earlier measurement of the old version. */
+    /** Whether the conclusion is based on an earlier measurement of the old version. */
     public boolean usesBaseline(long minimum) {
         if (isWorse()) {
             return !comparison.isWorse();
@@ -197,7 +197,7 @@ public record Measurement(
         });
     }
 
-    /** The old version's counts by cluster, for later gates. Empty if they are too few to judge by. */
+    /** The old version's counts by cluster, for later gates. Empty if the counts are below the minimum. */
     public Map<String, Baseline> baselines(long minimum) {
         Map<String, Baseline> baselines = new TreeMap<>();
         if (total(traffic -> !traffic.isOldIdle(), ClusterCounts::sum).stable() >= minimum) {

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param requests which requests count against a version
  * @param pods the pods of both versions
  * @param since shortly before the gate started; earlier requests do not matter
- * @param until a time in the past; empty: now
+ * @param until a time in the past, or empty for the current time
  * @param scope the cluster and the release
  */
 public record MetricQuestion(
@@ -25,7 +25,7 @@ public record MetricQuestion(
         return requests.isByService() ? key.matches(scope.servicePattern("stable|canary")) : pods.has(key);
     }
 
-    /** Whether such a key belongs to the new version. */
+    /** Whether a key of {@link MetricSource#counts} belongs to the new version. */
     boolean isCanary(String key) {
         return key.matches(requests.isByService() ? scope.servicePattern("canary") : pods.pattern(true));
     }

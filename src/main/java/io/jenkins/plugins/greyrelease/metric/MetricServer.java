@@ -13,12 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * A server that has metrics, as people have configured it. Sends their credentials with each call, and repeats calls
- * that a server could not answer.
+ * A configured metrics server. Sends the credentials with each call and retries after transient failures.
  *
- * @param url http or https, without a slash at its end
- * @param login who to be there, asked for each call
- * @param caller sends
+ * @param url an http or https URL without a trailing slash
+ * @param login supplies the credentials for each call
  */
 public record MetricServer(String url, Supplier<ServiceLogin> login, HttpCaller caller) {
     public MetricServer {
@@ -26,17 +24,17 @@ public record MetricServer(String url, Supplier<ServiceLogin> login, HttpCaller 
     }
 
     /**
-     * Asks for JSON.
+     * Sends a GET request for JSON.
      *
-     * @param doing for messages, such as {@code count requests of shop/cart}
-     * @param path after {@link #url}; what is special in it is encoded
-     * @return fails with an {@link io.jenkins.plugins.greyrelease.http.HttpFailure}
+     * @param doing describes the operation in error messages, such as {@code count requests of shop/cart}
+     * @param path appended to {@link #url}; must already be URL-encoded
+     * @return a future that fails with an {@link io.jenkins.plugins.greyrelease.http.HttpFailure} on error
      */
     public CompletableFuture<HttpAnswer> get(String doing, String path) {
         return caller.json(doing, "GET", URI.create(url + path), Optional.empty(), login.get());
     }
 
-    /** As {@link #get}, with more time for an answer that takes much work. */
+    /** Like {@link #get}, with a custom timeout for expensive queries. */
     public CompletableFuture<HttpAnswer> get(String doing, String path, Duration timeout) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path))
                 .header("Accept", "application/json")
@@ -45,7 +43,7 @@ public record MetricServer(String url, Supplier<ServiceLogin> login, HttpCaller 
         return caller.send(doing, request.build());
     }
 
-    /** As {@link #get}, with a question in JSON. */
+    /** Like {@link #get}, but posts a JSON body. */
     public CompletableFuture<HttpAnswer> post(String doing, String path, JsonNode question) {
         byte[] body = question.toString().getBytes(StandardCharsets.UTF_8);
         return caller.json(doing, "POST", URI.create(url + path), Optional.of(body), login.get());

@@ -8,15 +8,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Servers of one kind that have the metrics of a fleet.
+ * The servers of one type that hold the metrics of a fleet.
  *
- * @param name as people choose them
- * @param type what kind, the name of a {@link MetricSource}
- * @param source how they are asked; fails in words for people if it is not installed
- * @param url one for all clusters; or the name of a cluster or data centre stands where the words {@code CLUSTER} and
- *     {@code IDC} are, as in {@code https://prometheus-IDC.example}
- * @param login who to be there
- * @param caller sends
+ * @param name the name by which users select this source
+ * @param type the name of a {@link MetricSource}
+ * @param source supplies the implementation; throws with a user-facing message if it is not installed
+ * @param url one URL for all clusters, or a template in which {@code CLUSTER} and {@code IDC} are replaced by the name
+ *     of the cluster and of its data centre, as in {@code https://prometheus-IDC.example}
+ * @param login supplies the credentials
  */
 public record MetricServers(
         String name,
@@ -25,7 +24,7 @@ public record MetricServers(
         String url,
         Supplier<ServiceLogin> login,
         HttpCaller caller) {
-    /** The name of servers that answer to every name, as rehearsals have them. */
+    /** A wildcard name that matches every requested source. Rehearsals use it. */
     public static final String ANY = "*";
 
     /** The server that has the metrics of a cluster. */
@@ -34,10 +33,10 @@ public record MetricServers(
     }
 
     /**
-     * Those to ask: of this name; without one, the only ones, or the only Prometheus.
+     * Selects the source with the given name. Without a name, selects the only source or the only Prometheus.
      *
-     * @throws IllegalStateException if nobody can tell which ones, or they cannot count these requests; in words for
-     *     people
+     * @throws IllegalStateException with a user-facing message if the source is missing or ambiguous, or cannot count
+     *     these requests
      */
     public static MetricServers chosen(List<MetricServers> all, Optional<String> name, CountedRequests requests) {
         MetricServers chosen = chosen(all, name);
@@ -53,9 +52,10 @@ public record MetricServers(
     }
 
     /**
-     * The same for questions that only a Prometheus answers.
+     * Selects a source for queries that only Prometheus supports.
      *
-     * @throws IllegalStateException if nobody can tell which one, or it is none; in words for people
+     * @throws IllegalStateException with a user-facing message if the source is missing or ambiguous, or is not a
+     *     Prometheus
      */
     public static MetricServers prometheus(List<MetricServers> all, Optional<String> name) {
         MetricServers chosen = chosen(all, name);

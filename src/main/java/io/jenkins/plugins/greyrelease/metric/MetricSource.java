@@ -5,22 +5,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A kind of server that knows how many requests each pod has answered, such as Prometheus. An extension point. */
+/** Extension point for a type of server that stores request counts per pod, such as Prometheus. */
 public interface MetricSource extends NamedExtension {
 
-    /** Why such a server cannot count this, in a sentence without a full stop; empty: it can. */
+    /**
+     * Returns the reason why this type of server cannot count these requests, as a sentence without a full stop.
+     * Returns empty if it can count them.
+     */
     default Optional<String> objection(CountedRequests requests) {
         return Optional.empty();
     }
 
     /**
-     * Reads what each pod has counted. Never blocks.
+     * Reads the counts of each pod. Never blocks.
      *
-     * @param server which one
-     * @return by name of pod. Counts only grow: since the start of the pod or since any other moment that stays the
-     *     same. Pods that were not asked for do no harm. Fails with an {@link IllegalStateException} if a retry cannot
-     *     succeed; after any other failure the gate retries. Fails with a {@link QueryMismatchException} if the query
-     *     can never match
+     * @return the counts by pod name. Counts are cumulative since the start of the pod or another fixed time. Pods that
+     *     were not requested are ignored. Fails with an {@link IllegalStateException} if a retry cannot succeed; after
+     *     any other failure the gate retries. Fails with a {@link QueryMismatchException} if the query can never match
      */
     CompletableFuture<Map<String, PodCount>> counts(MetricServer server, MetricQuestion question);
 

@@ -1,27 +1,27 @@
 package io.jenkins.plugins.greyrelease.metric;
 
 /**
- * What a pod has counted since its start, or since another moment that stays the same.
+ * The cumulative counts of a pod since its start or another fixed time.
  *
- * @param all requests
- * @param bad those of them that count against its version
+ * @param all the number of requests
+ * @param bad the number of requests that count against the pod's version
  */
 public record PodCount(double all, double bad) {
     private static final PodCount START = new PodCount(0, 0);
 
-    /** Whether both are numbers from 0 on. */
+    /** Whether both counts are finite and non-negative. */
     boolean isCount() {
         return Double.isFinite(all) && Double.isFinite(bad) && all >= 0 && bad >= 0;
     }
 
-    /** Both together, of two parts of a pod. */
+    /** Adds the counts of another part of the same pod. */
     PodCount plus(PodCount other) {
         return new PodCount(all + other.all, bad + other.bad);
     }
 
     /**
-     * What was counted since an earlier reading. A lower counter than before is that of a container that was started
-     * again.
+     * Returns the increase since an earlier reading. A lower counter than before means that the container has
+     * restarted.
      */
     PodCount since(PodCount earlier) {
         PodCount from = all < earlier.all ? START : earlier;

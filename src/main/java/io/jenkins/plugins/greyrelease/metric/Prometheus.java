@@ -16,9 +16,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** A Prometheus server, or another one that answers its HTTP API. Thread-safe; no call blocks. */
+/** A client for Prometheus or any server that implements its HTTP API. Thread-safe; no call blocks. */
 public record Prometheus(MetricServer server) {
-    /** Servers give up after two minutes themselves, if nobody has set another time, and say why. */
+    /**
+     * Slightly longer than the server's default query timeout of two minutes, so that the server's own error is
+     * reported.
+     */
     private static final Duration LONGEST = Duration.ofSeconds(130);
 
     /**
@@ -28,35 +31,35 @@ public record Prometheus(MetricServer server) {
     private static final String COMPLETE = "&partial_response=false&deny_partial_response=1";
 
     /**
-     * One series of an answer.
+     * One series of an instant query result.
      *
-     * @param value may be no number, as Prometheus' own may
+     * @param value may be NaN
      */
     public record Series(Map<String, String> labels, double value) {}
 
     /**
-     * One series of an answer over time.
+     * One series of a range query result.
      *
-     * @param values by the moment they are of; those without a number are left out
+     * @param values by timestamp; non-finite values are omitted
      */
     public record SeriesOverTime(Map<String, String> labels, SortedMap<Instant, Double> values) {}
 
     /**
-     * Asks for the values of a query at one moment.
+     * Runs an instant query.
      *
-     * @param doing for messages, instead of a long query
-     * @param query whose answer is a vector
-     * @param at in the past; empty: now, by the server's clock
-     * @return fails with {@link HttpFailure}
+     * @param doing describes the operation in error messages, in place of the long query
+     * @param query must return a vector
+     * @param at a time in the past, or empty for the server's current time
+     * @return a future that fails with {@link HttpFailure} on error
      */
     public CompletableFuture<List<Series>> series(String doing, String query, Optional<Instant> at) {
         return server.get(doing, path(query, at)).thenApply(answer -> read(data(doing, answer, "vector")));
     }
 
     /**
-     * As above, for queries that may take minutes.
+     * Runs an instant query that may take minutes.
      *
-     * @param doing for messages, instead of a long query
+     * @param doing describes the operation in error messages, in place of the long query
      */
     public CompletableFuture<List<Series>> series(String doing, String query, Instant at) {
         return server.get(doing, path(query, Optional.of(at)), LONGEST)
@@ -64,11 +67,10 @@ public record Prometheus(MetricServer server) {
     }
 
     /**
-     * Asks for the values of a query at many moments: {@code from}, a step later, and so on, at most until {@code to}.
-     * The query may take minutes.
+     * Runs a range query, which may take minutes.
      *
-     * @param doing for messages
-     * @return fails with {@link HttpFailure}
+     * @param doing describes the operation in error messages
+     * @return a future that fails with {@link HttpFailure} on error
      */
     public CompletableFuture<List<SeriesOverTime>> overTime(
             String doing, String query, Instant from, Instant to, Duration step) {
@@ -113,17 +115,16 @@ public record Prometheus(MetricServer server) {
         return data;
     }
 
-    /** Where a server answers a query, after its address; see {@link #series}. */
+    /** The path of an instant query, relative to the server's URL; see {@link #series}. */
     private static String path(String query, Optional<Instant> at) {
         return "/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + COMPLETE
                 + at.map(moment -> "&time=" + moment).orElse("");
     }
 
     /**
-     * Reads an answer: the series of a vector, or a scalar as one without labels.
+     * Parses the {@code data} of a response. A scalar becomes one series without labels.
      *
-     * @param data of the answer
-     * @throws NumberFormatException if a value is none
+     * @throws NumberFormatException if a value is not a number
      */
     private static List<Series> read(JsonNode data) {
         JsonNode result = data.path("result");
@@ -142,7 +143,7 @@ public record Prometheus(MetricServer server) {
         return new TreeMap<>(Json.textFields(series.path("metric")));
     }
 
-    /** Prometheus writes infinity otherwise than Java. */
+    /** Prometheus writes infinity as {@code Inf}, which Java does not parse. */
     private static double number(String text) {
         return Double.parseDouble(text.replace("Inf", "Infinity"));
     }

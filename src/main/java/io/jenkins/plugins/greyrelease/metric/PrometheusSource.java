@@ -5,10 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Counters in a Prometheus server, or another one that answers its HTTP API. */
+/** Reads counters from Prometheus or any server that implements its HTTP API. */
 @Extension
 public final class PrometheusSource implements MetricSource {
-    /** Of this kind of server. */
     public static final String NAME = "prometheus";
 
     @Override

@@ -5,37 +5,38 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Tells whether the new version has a higher rate of bad answers than the old one. It may be asked as often as one
- * likes: the rate of false alarms holds for all looks together.
+ * A sequential test of whether the new version has a higher rate of bad responses than the old version. The test may be
+ * evaluated any number of times: the false alarm rate applies to all evaluations together.
  *
- * <p>Both versions get requests of the same users in the same minutes. If their rates are equal, a bad answer comes
- * from the new version as often as its share of the requests says. So each interval gives a likelihood ratio: how much
- * more likely its bad answers are if the new version's rate is higher by some factor. The product over the intervals,
- * averaged over a few factors, is an e-process. With equal rates it ever reaches {@code 1 / falseAlarms} with a
- * probability of at most {@code falseAlarms} (Ville's inequality; A. Ramdas et al., "Game-theoretic statistics and safe
- * anytime-valid inference", Statistical Science 38, 2023).
+ * <p>Both versions get requests from the same users in the same minutes. If their rates are equal, the probability that
+ * a bad response comes from the new version equals that version's share of the requests. Each interval therefore gives
+ * a likelihood ratio: how much more likely its bad responses are if the new version's rate is higher by some factor.
+ * The product over the intervals, averaged over a few factors, is an e-process. With equal rates, the probability that
+ * it ever reaches {@code 1 / falseAlarms} is at most {@code falseAlarms} (Ville's inequality; A. Ramdas et al.,
+ * "Game-theoretic statistics and safe anytime-valid inference", Statistical Science 38, 2023).
  *
- * <p>Worked example: the new version gets half of the requests, and all 10 bad answers are its own. For the factor 3
- * that is {@code (0.75 / 0.5)^10 = 57.7} times as likely as with equal rates.
+ * <p>Worked example: the new version gets half of the requests and returns all 10 bad responses. For the factor 3, this
+ * is {@code (0.75 / 0.5)^10 = 57.7} times as likely as with equal rates.
  *
- * <p>No interval alone decides. When something breaks that both versions need, the pods that Prometheus asked last show
- * it first; at the next look the others have caught up. So the ratio of an interval counts up to a limit, which keeps
- * what is said above: it only ever lowers the evidence. Two intervals can be enough.
+ * <p>A single interval cannot fail a version. When a dependency of both versions breaks, the pods that Prometheus
+ * scraped last show the errors first, and the others catch up by the next reading. The ratio of an interval is
+ * therefore capped. The cap only lowers the evidence, so the guarantee above still holds. Two intervals can be enough
+ * to fail a version.
  *
- * <p>Clusters are compared separately and their ratios are multiplied. In a sum over clusters, one with few errors and
- * many new pods would hide a worse version in another.
+ * <p>Clusters are compared separately and their ratios are multiplied. In a sum over clusters, a cluster with few
+ * errors and many new pods would hide a worse version in another cluster.
  *
- * @param falseAlarms how often an equal version may seem worse, below a quarter
- * @param tolerance by how much the new version's rate may be higher, as a factor of 1 or more
+ * @param falseAlarms the probability that an equal version is judged worse; below 0.25
+ * @param tolerance the factor, 1 or more, by which the new version's rate may be higher
  * @param logs for each of {@link #FACTORS}, the logarithm of the likelihood ratio so far
- * @param highest evidence against the new version at any look so far
+ * @param highest the highest evidence against the new version at any evaluation so far
  * @param intervals how many intervals were compared
- * @param sinceSuspicion the new version's requests since an interval that would have decided without the limit;
- *     infinite if there was none
+ * @param sinceSuspicion the new version's requests since the last interval that would have failed it without the cap;
+ *     infinite if there was no such interval
  */
 public record RateComparison(
         double falseAlarms, double tolerance, List<Double> logs, double highest, int intervals, double sinceSuspicion) {
-    /** How much worse the new version may be, beyond what is tolerated. */
+    /** The alternative hypotheses: factors by which the new version's rate exceeds the tolerated rate. */
     static final List<Double> FACTORS = List.of(1.25, 1.5, 2.0, 3.0, 5.0, 10.0, 30.0, 100.0);
 
     public RateComparison {
@@ -47,7 +48,10 @@ public record RateComparison(
         /** The requests of the new version. */
         long canary();
 
-        /** The log likelihood ratio of a rate {@code worse} times the old one against {@code equal} times. */
+        /**
+         * The log likelihood ratio between two hypotheses: the new rate is {@code worse} times the old rate, or
+         * {@code equal} times the old rate.
+         */
         double logRatio(double equal, double worse);
 
         /**
@@ -83,7 +87,7 @@ public record RateComparison(
         }
     }
 
-    /** A test that has seen nothing. */
+    /** Creates a test without samples. */
     public static RateComparison of(double falseAlarms, double tolerance) {
         return new RateComparison(
                 falseAlarms, tolerance, Collections.nCopies(FACTORS.size(), 0.0), 1, 0, Double.POSITIVE_INFINITY);
@@ -114,14 +118,13 @@ public record RateComparison(
     }
 
     /**
-     * Whether "not worse" is a result. One interval can never fail a version, so it cannot pass one either. For the
-     * same reason, a suspicious interval must be followed by {@code minimum} further requests.
+     * Whether "not worse" is a conclusive result. One interval can never fail a version, so it cannot pass one either.
+     * For the same reason, a suspicious interval must be followed by {@code minimum} further requests.
      */
     boolean isSettled(long minimum) {
         return intervals >= 2 && sinceSuspicion >= minimum;
     }
 
-    /** Whether the new version is worse. */
     public boolean isWorse() {
         return highest >= 1 / falseAlarms;
     }

@@ -5,11 +5,11 @@ import java.util.Optional;
 /**
  * The names of Prometheus labels, where they differ from the defaults.
  *
- * @param cluster has the name of the cluster
- * @param namespace has the namespace of the pod
- * @param pod has the name of the pod
- * @param service has the name of the backend Service
- * @param status has the status of the response
+ * @param cluster the label for the cluster name
+ * @param namespace the label for the pod's namespace
+ * @param pod the label for the pod name
+ * @param service the label for the name of the backend Service
+ * @param status the label for the response status
  */
 public record SeriesLabels(
         Optional<String> cluster,

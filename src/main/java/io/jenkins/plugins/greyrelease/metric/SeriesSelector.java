@@ -11,8 +11,7 @@ import java.util.stream.Stream;
 /**
  * A series selector in a PromQL expression, such as {@code my_total{PODS,code=~"5.."}}.
  *
- * @param metric its metric name
- * @param required its matchers that a series without the label cannot satisfy
+ * @param required the matchers that a series without the label cannot satisfy
  */
 record SeriesSelector(String metric, List<LabelMatcher> required) {
     private static final String QUOTED = "\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)*+'|`[^`]*+`";

@@ -22,25 +22,25 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Calls and errors by minute in Apache SkyWalking, version 9.5 or newer. Its instances are pods: in a service mesh they
- * have the pod's name, and agents tell the name of their host, which is the same.
+ * Reads calls and errors per minute from Apache SkyWalking 9.5 or newer. A SkyWalking instance corresponds to a pod. In
+ * a service mesh the instance has the pod's name; an agent reports its host name, which is also the pod's name.
  */
 @Extension
 public final class SkyWalkingSource implements MetricSource {
     private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("yyyy-MM-dd HHmm");
 
-    /** SkyWalking refuses questions with more than 3,000 fields; an instance takes about 20. */
+    /** SkyWalking rejects queries with more than 3,000 fields, and each instance needs about 20. */
     private static final int AT_ONCE = 100;
 
-    /** The share of good answers, {@code service_instance_sla}, is told in parts of this, rounded down. */
+    /** {@code service_instance_sla} reports the success rate in parts per 10,000, rounded down. */
     private static final int WHOLE = 10_000;
 
     /**
      * An instance of a service.
      *
-     * @param service its full name
-     * @param name its own there
-     * @param pod the pod's
+     * @param service the full name of the service
+     * @param name the instance name in SkyWalking
+     * @param pod the pod name
      */
     private record Instance(String service, String name, String pod) {}
 
@@ -71,9 +71,9 @@ public final class SkyWalkingSource implements MetricSource {
     }
 
     /**
-     * An answer without errors.
+     * A GraphQL response without errors.
      *
-     * @param answer as it came, for messages
+     * @param answer the raw response, for error messages
      */
     private record Said(HttpAnswer answer, JsonNode data) {}
 
@@ -89,7 +89,7 @@ public final class SkyWalkingSource implements MetricSource {
         });
     }
 
-    /** From the gate's first minute to the present one, on the server's clock. */
+    /** The time range from the gate's first minute to the current minute, by the server's clock. */
     private static String duration(Said said, MetricQuestion question) {
         JsonNode time = said.data().path("getTimeInfo");
         try {
@@ -140,7 +140,7 @@ public final class SkyWalkingSource implements MetricSource {
                 });
     }
 
-    /** An agent has the name that people gave it; a mesh adds the namespace. */
+    /** An agent reports its configured service name; a mesh appends the namespace. */
     private static boolean isOf(VersionPodNames pods, String service) {
         return service.equals(pods.app()) || service.equals(pods.app() + "." + pods.namespace());
     }
@@ -180,7 +180,7 @@ public final class SkyWalkingSource implements MetricSource {
                 + ") { error results { values { id value } } } ";
     }
 
-    /** As GraphQL writes texts, which is as JSON does. */
+    /** Quotes a string for GraphQL, which uses the same syntax as JSON. */
     private static String text(JsonNode text) {
         return text.toString();
     }
@@ -193,7 +193,8 @@ public final class SkyWalkingSource implements MetricSource {
             long all = 0;
             long bad = 0;
             for (Map.Entry<String, Long> minute : calls.entrySet()) {
-                // a minute is written in two parts: one that has no share yet counts at the next look
+                // The two metrics of a minute are written separately. A minute without a success rate is counted by the
+                // next poll.
                 Long share = good.get(minute.getKey());
                 if (share != null) {
                     all += minute.getValue();
@@ -205,7 +206,7 @@ public final class SkyWalkingSource implements MetricSource {
         return counts;
     }
 
-    /** The fewest errors that give this share: all of them up to 10,000 calls a minute. */
+    /** The smallest number of errors that gives this success rate. Exact for up to 10,000 calls a minute. */
     private static long errors(long calls, long good) {
         return good >= WHOLE ? 0 : calls * (WHOLE - good - 1) / WHOLE + 1;
     }

@@ -1,17 +1,17 @@
 package io.jenkins.plugins.greyrelease.metric;
 
 /**
- * Requests of two versions over the same time.
+ * The request counts of both versions over the same period.
  *
- * @param canary requests that the new version answered
- * @param canaryBad those of them that count against it: errors, or answers that took too long
- * @param stable requests that the old version answered
- * @param stableBad as {@code canaryBad}
+ * @param canary requests served by the new version
+ * @param canaryBad failed or slow requests of the new version
+ * @param stable requests served by the old version
+ * @param stableBad failed or slow requests of the old version
  */
 public record VersionCounts(long canary, long canaryBad, long stable, long stableBad) {
     public static final VersionCounts NONE = new VersionCounts(0, 0, 0, 0);
 
-    /** What one pod has counted. */
+    /** The counts of a single pod. */
     static VersionCounts of(CountedPod pod, PodCount count) {
         long all = Math.round(count.all());
         long bad = Math.round(count.bad());

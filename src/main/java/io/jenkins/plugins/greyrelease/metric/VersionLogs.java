@@ -19,12 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Counts what the pods of both versions write to their logs in one cluster, and how often their containers restart.
+ * Counts matching log lines and container restarts of both versions' pods in one cluster.
  *
  * <p>Not thread-safe.
  */
 public final class VersionLogs {
-    /** Of each version; each holds a connection. */
+    /** The maximum number of logs to follow per version, because each log holds a connection open. */
     private static final int MOST_LOGS = 10;
 
     private static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
@@ -36,11 +36,11 @@ public final class VersionLogs {
     private final Map<String, LogCounter> counters = new TreeMap<>();
 
     /**
-     * Whose logs.
+     * The logs to read.
      *
-     * @param stable the old version's pods; empty: there are none
-     * @param canary the new version's
-     * @param container empty: the one that {@code kubectl logs} shows
+     * @param stable selects the old version's pods; empty if there are none
+     * @param canary selects the new version's pods
+     * @param container if empty, the default container of {@code kubectl logs}
      */
     public record Target(
             String namespace,
@@ -50,10 +50,10 @@ public final class VersionLogs {
             LinePattern pattern) {}
 
     /**
-     * What was counted since the beginning.
+     * The cumulative counts since the start.
      *
-     * @param lines seconds that were read, and those of them with a line that matched
-     * @param restarts seconds that passed, and restarts
+     * @param lines the seconds of log that were read, and the seconds with a matching line
+     * @param restarts the elapsed seconds, and the number of restarts
      */
     public record Reading(Map<CountedPod, PodCount> lines, Map<CountedPod, PodCount> restarts) {}
 
@@ -64,7 +64,7 @@ public final class VersionLogs {
         this.begun = scheduler.elapsed();
     }
 
-    /** Reads on; fails where pods cannot be listed or a log cannot be read. */
+    /** Takes the next reading. Fails if pods cannot be listed or a log cannot be read. */
     public CompletableFuture<Reading> read() {
         CompletableFuture<List<Pod>> old =
                 target.stable().map(this::pods).orElse(CompletableFuture.completedFuture(List.of()));
@@ -140,7 +140,7 @@ public final class VersionLogs {
                         .sum();
     }
 
-    /** Reads nothing more. */
+    /** Closes all log streams. */
     public void close() {
         counters.values().forEach(LogCounter::close);
         counters.clear();

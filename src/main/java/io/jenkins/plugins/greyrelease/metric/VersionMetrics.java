@@ -10,12 +10,9 @@ import java.util.function.Predicate;
 /**
  * Reads the request counts of an app's two versions in one cluster.
  *
- * @param source queries the server
- * @param server has the counts
- * @param requests what is counted
  * @param pods the names of both versions' pods
  * @param scope the cluster and the release
- * @param listed restricts the counts to the pods of this cluster; empty: the source has to do that
+ * @param listed restricts the counts to the pods of this cluster; if empty, the source must restrict them
  */
 public record VersionMetrics(
         MetricSource source,
@@ -29,7 +26,7 @@ public record VersionMetrics(
      * Reads the counts. Invalid values, such as NaN, are left out.
      *
      * @param since shortly before the gate started
-     * @param until a time in the past; empty: now
+     * @param until a time in the past, or empty for the current time
      */
     public CompletableFuture<Map<CountedPod, PodCount>> read(Instant since, Optional<Instant> until) {
         MetricQuestion question = new MetricQuestion(requests, pods, since, until, scope);

@@ -3,17 +3,16 @@ package io.jenkins.plugins.greyrelease.metric;
 import java.util.regex.Pattern;
 
 /**
- * Tells the pods of an app's two versions apart by their names, which have the hash of their template:
- * {@code cart-79445f78-abcde}. Between app and hash stands the id of the release that made them, if one did:
+ * Distinguishes the pods of an app's two versions by the template hash in their names, as in
+ * {@code cart-79445f78-abcde}. Pods that a release created have the release id between app and hash, as in
  * {@code cart-x7f2a-86b9c8f58f-fghij}.
  *
- * @param namespace of the app
- * @param app name of its Deployment
- * @param stable hash of the old version; empty: it has no pods
- * @param canary hash of the new version
+ * @param app the name of the Deployment
+ * @param stable the hash of the old version; empty if that version has no pods
+ * @param canary the hash of the new version
  */
 public record VersionPodNames(String namespace, String app, String stable, String canary) {
-    /** Kubernetes cuts the rest of a longer name off before it adds the last letters. */
+    /** Kubernetes truncates a generated name to this length before it appends the random suffix. */
     private static final int LONGEST_BEGINNING = 58;
 
     private static final String RELEASE = ".....-";
@@ -29,14 +28,14 @@ public record VersionPodNames(String namespace, String app, String stable, Strin
     }
 
     /**
-     * An expression for the names of both versions' pods. It has letters, digits, {@code -.?*|[]()} and no more, which
-     * mean the same in Java, in Prometheus and in Lucene.
+     * A regular expression for the pod names of both versions. It uses only letters, digits and {@code -.?*|[]()},
+     * which mean the same in Java, Prometheus and Lucene.
      */
     public String pattern() {
         return stable.isEmpty() ? pattern(canary) : pattern(canary + "|" + stable);
     }
 
-    /** The same for one version. */
+    /** A regular expression for the pod names of one version. */
     String pattern(boolean isCanary) {
         return pattern(isCanary ? canary : stable);
     }
@@ -45,7 +44,7 @@ public record VersionPodNames(String namespace, String app, String stable, Strin
         return app.replace(".", "[.]") + "-(" + RELEASE + ")?(" + hashes + ").*";
     }
 
-    /** Whether a pod of this name is of one of the versions. */
+    /** Whether a pod with this name belongs to either version. */
     public boolean has(String name) {
         return Pattern.matches(pattern(), name);
     }

@@ -1,2 +1,2 @@
-/** Compares what two versions of an app measured over the same minutes. */
+/** Compares the metrics of an app's two versions over the same period. */
 package io.jenkins.plugins.greyrelease.metric;

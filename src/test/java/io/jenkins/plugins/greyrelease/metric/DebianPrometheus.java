@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A real Prometheus, that of Debian's package, as a process of its own on loopback, with a history that was written for
- * it.
+ * Runs a real Prometheus from the Debian package as a separate process on the loopback interface, with an imported
+ * history.
  */
 public final class DebianPrometheus implements AutoCloseable {
     private final Process process;
@@ -26,11 +26,11 @@ public final class DebianPrometheus implements AutoCloseable {
     }
 
     /**
-     * Starts one and waits until it answers.
+     * Starts the server and waits until it is ready.
      *
-     * @param programs folder of {@code prometheus} and {@code promtool}
-     * @param folder for its data
-     * @param history samples in the format OpenMetrics
+     * @param programs the directory of {@code prometheus} and {@code promtool}
+     * @param folder the directory for the server's data
+     * @param history samples in the OpenMetrics format
      */
     public static DebianPrometheus start(Path programs, Path folder, Path history)
             throws IOException, InterruptedException {
@@ -41,7 +41,7 @@ public final class DebianPrometheus implements AutoCloseable {
                         "tsdb",
                         "create-blocks-from",
                         "openmetrics",
-                        // else it reads the whole history again for every two hours of it
+                        // Without this, promtool rereads the whole history for each two-hour block.
                         "--max-block-duration=720h",
                         history.toString(),
                         data.toString())
@@ -77,7 +77,7 @@ public final class DebianPrometheus implements AutoCloseable {
                     return new DebianPrometheus(process, "http://" + address);
                 }
             } catch (IOException notYet) {
-                // asked again
+                // Not ready yet; retry.
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
         }

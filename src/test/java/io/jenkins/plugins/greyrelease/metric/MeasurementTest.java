@@ -68,7 +68,7 @@ class MeasurementTest {
             }
             alarms += all.comparison().isWorse() ? 1 : 0;
         }
-        // with a rate of 1 %, 200 releases have more than 8 once in 4,000 such runs
+        // At a false alarm rate of 1 %, 200 releases have more than 8 alarms once in 4,000 runs.
         assertThat(alarms).as("false alarms, seed %d", seed).isLessThanOrEqualTo(8);
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RateComparisonTest {
     private static final double FALSE_ALARMS = 0.01;
     private static final int RELEASES = 1000;
-    /** With a rate of 1 %, 1,000 releases have more than 21 alarms once in 1,000 such runs. */
+    /** At a false alarm rate of 1 %, 1,000 releases have more than 21 alarms once in 1,000 runs. */
     private static final int BOUND = 21;
 
     private static final int LOOKS = 60;

@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * Minutes of a release as Prometheus would have recorded them: {@link #STABLE} old pods beside a new one, each asked
- * every {@link #SCRAPE} seconds at a moment of its own. The load goes up and down for all of them. In every other
- * release something that both versions need breaks for up to {@link #LONGEST_OUTAGE} seconds, and the new pod makes
- * many errors in its first half minute.
+ * A few minutes of a release as Prometheus would have recorded them: {@link #STABLE} old pods and one new pod, each
+ * scraped every {@link #SCRAPE} seconds at its own offset. The load oscillates for all pods. In half of the releases, a
+ * dependency of both versions fails for up to {@link #LONGEST_OUTAGE} seconds. The new pod has many errors in its first
+ * half minute.
  *
- * @param namespace of its own, which tells releases apart
- * @param samples of each pod in the order of time; the new pod is the last one
+ * @param namespace unique for each release
+ * @param samples the samples of each pod in chronological order; the new pod is last
  */
 public record RecordedRelease(String namespace, List<List<Sample>> samples) {
     public static final Instant BEGIN = Instant.parse("2026-12-01T12:10:00Z");
@@ -34,21 +34,21 @@ public record RecordedRelease(String namespace, List<List<Sample>> samples) {
     private static final double WARM_UP_ERRORS = 0.3;
 
     /**
-     * What a pod had counted at a moment.
+     * The counters of a pod at one time.
      *
-     * @param second since {@link #BEGIN}
+     * @param second seconds since {@link #BEGIN}
      */
     public record Sample(int second, long requests, long errors) {}
 
     /**
-     * What happens to all pods.
+     * The conditions that apply to all pods.
      *
-     * @param errors share of the old version's answers that are errors
-     * @param worse how many times as many the new version makes
-     * @param requests that a pod gets in a second, about
-     * @param from second of the outage's begin
-     * @param to and of its end
-     * @param broken share of further errors between them
+     * @param errors the error rate of the old version
+     * @param worse the factor by which the new version's error rate is higher
+     * @param requests the approximate requests per second for each pod
+     * @param from the second at which the outage starts
+     * @param to the second at which the outage ends
+     * @param broken the additional error rate during the outage
      */
     private record Weather(double errors, double worse, int requests, int from, int to, double broken) {
         double share(int second, boolean canary) {
@@ -61,7 +61,7 @@ public record RecordedRelease(String namespace, List<List<Sample>> samples) {
         }
     }
 
-    /** Draws one. */
+    /** Generates a random release. */
     public static RecordedRelease of(
             String namespace, SplittableRandom random, double worse, int requests, Duration length) {
         return of(namespace, random, worse, requests, length, Duration.ZERO);
@@ -91,7 +91,7 @@ public record RecordedRelease(String namespace, List<List<Sample>> samples) {
         for (int second = -BEFORE; second <= length; second++) {
             double share = canary && second < WARM_UP - BEFORE ? WARM_UP_ERRORS : weather.share(second, canary);
             double load = weather.load(second);
-            // about Poisson's: many callers, each with a small chance to call in this second
+            // Approximates a Poisson process: many callers, each with a small probability of calling in this second.
             for (int caller = 0; caller < 10 * load; caller++) {
                 if (random.nextInt(10) == 0) {
                     all++;
@@ -105,7 +105,7 @@ public record RecordedRelease(String namespace, List<List<Sample>> samples) {
         return samples;
     }
 
-    /** Writes it in the format OpenMetrics. */
+    /** Writes the samples in the OpenMetrics format. */
     public void write(Writer history) throws IOException {
         for (int i = 0; i < samples.size(); i++) {
             String pod = name(i);
@@ -127,7 +127,7 @@ public record RecordedRelease(String namespace, List<List<Sample>> samples) {
                 + value + " " + (BEGIN.getEpochSecond() + second) + "\n");
     }
 
-    /** What the new pod had counted at a moment, as Prometheus would answer. */
+    /** The counters of the new pod at a given time, as Prometheus would return them. */
     public Sample canaryAt(int second) {
         return at(STABLE, second).orElse(new Sample(0, 0, 0));
     }
@@ -136,7 +136,7 @@ public record RecordedRelease(String namespace, List<List<Sample>> samples) {
         return samples.get(pod).stream().filter(each -> each.second() <= second).reduce((earlier, later) -> later);
     }
 
-    /** The counters of all pods at a moment, likewise. */
+    /** The counters of all pods at a given time, as Prometheus would return them. */
     public Map<CountedPod, PodCount> reading(int second) {
         Map<CountedPod, PodCount> reading = new HashMap<>();
         for (int pod = 0; pod <= STABLE; pod++) {
