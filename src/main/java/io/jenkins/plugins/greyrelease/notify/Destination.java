@@ -8,16 +8,15 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Where notices are sent to.
+ * A configured target for notifications.
  *
- * @param name as it is configured, unique
- * @param url http or https
- * @param form how it wants to be told; fails in words for people if it is not installed
- * @param secret that bodies are signed with, asked for each; may fail with an {@link IllegalStateException} in words
- *     for people
- * @param login who to be there, likewise
- * @param events which kinds it wants; empty: all
- * @param client sends
+ * @param name the unique name in the configuration
+ * @param url an http or https URL
+ * @param form supplies the message format; throws with a user-facing message if the format is not installed
+ * @param secret supplies the signing secret for each notification; may throw an {@link IllegalStateException} with a
+ *     user-facing message
+ * @param login supplies the credentials for each notification; may throw like {@code secret}
+ * @param events the kinds of events to send; if empty, all kinds
  */
 public record Destination(
         String name,
@@ -31,7 +30,7 @@ public record Destination(
         events = Set.copyOf(events);
     }
 
-    /** One that takes {@link SignedJson}. */
+    /** Creates a destination with the format {@link SignedJson}. */
     public Destination(
             String name,
             URI url,
@@ -42,7 +41,7 @@ public record Destination(
         this(name, url, SignedJson::new, secret, login, events, client);
     }
 
-    /** Whether it wants to know. */
+    /** Whether this destination subscribes to the notification. */
     boolean wants(Notice notice) {
         return events.isEmpty() || events.contains(notice.kind()) || notice.kind() == Kind.TEST;
     }

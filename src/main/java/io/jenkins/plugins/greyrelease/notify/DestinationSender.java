@@ -8,13 +8,12 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Takes notices to one destination, one after the other, so that their order is kept. A destination that does not
- * answer delays nobody: its queue is bounded, the oldest are dropped first, and how many were is logged.
+ * Delivers notifications to one destination, one at a time and in order. An unreachable destination never blocks the
+ * caller: the queue is bounded, the oldest notifications are dropped first, and the number dropped is logged.
  *
  * <p>Thread-safe.
  */
 final class DestinationSender {
-    /** Notices that wait at most. */
     static final int LONGEST_QUEUE = 1_000;
 
     private static final int REMEMBERED = 1_000;
@@ -30,14 +29,14 @@ final class DestinationSender {
     private long lost;
     private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
 
-    /** @param name of the destination */
+    /** @param name the name of the destination */
     DestinationSender(String name, Executor executor, Consumer<String> log) {
         this.name = name;
         this.executor = executor;
         this.log = log;
     }
 
-    /** Takes one; what it has had before is left. */
+    /** Queues a notification, unless one with the same id was queued recently. */
     void take(Destination to, Notice notice) {
         boolean overflows = false;
         boolean begins;
@@ -67,7 +66,7 @@ final class DestinationSender {
         }
     }
 
-    /** Completes when nothing waits. */
+    /** Completes when the queue is empty. */
     synchronized CompletableFuture<Void> idle() {
         return idle;
     }
@@ -94,7 +93,9 @@ final class DestinationSender {
         });
     }
 
-    /** The first failure is said, and the first success after it: a receiver that is down would fill the log. */
+    /**
+     * Logs only the first failure and the first success after it. Otherwise a receiver that is down would fill the log.
+     */
     private void said(Notice notice, Throwable failure) {
         String line = "";
         synchronized (this) {

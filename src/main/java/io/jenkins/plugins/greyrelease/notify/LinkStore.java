@@ -3,23 +3,23 @@ package io.jenkins.plugins.greyrelease.notify;
 import java.util.List;
 
 /**
- * Where ties of runs to other systems are kept, until nothing more is to be told. Called by one thread at a time; may
- * block on the disk for a moment.
+ * Stores the links between runs and external systems until there is nothing left to report. Called by one thread at a
+ * time; may block briefly on disk I/O.
  *
- * @param <L> a tie
+ * @param <L> the type of link
  */
 public interface LinkStore<L> {
-    /** Nothing outlives the process. */
+    /** Returns a store that persists nothing. */
     static <L> LinkStore<L> none() {
         return new LinkStore<>() {
             @Override
             public void save(L link) {
-                // the process is the run
+                // The run does not outlive the process.
             }
 
             @Override
             public void forget(L link) {
-                // as above
+                // Nothing was saved.
             }
 
             @Override
@@ -29,12 +29,12 @@ public interface LinkStore<L> {
         };
     }
 
-    /** Writes one, in place of what it was before. */
+    /** Saves a link, replacing its previous state. */
     void save(L link);
 
-    /** It is over. */
+    /** Deletes a finished link. */
     void forget(L link);
 
-    /** All that are not over. */
+    /** Returns all unfinished links. */
     List<L> open();
 }

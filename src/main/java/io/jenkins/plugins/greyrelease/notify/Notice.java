@@ -7,18 +7,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Something that happened in a run. Immutable.
+ * A notification about an event in a run. Immutable.
  *
- * @param id the same whenever the same thing is told again, by whatever process; made of what happened and where
- * @param at wall clock
- * @param kind what sort
- * @param run where it happened
- * @param release of which release; empty: of none
- * @param clusters where; none: in no cluster in particular
- * @param batch counted from 1; 0: none
- * @param batches how many there are; 0: not known
- * @param outcome how a release ended, as the step returns it; empty where it has not
- * @param text one line for people
+ * @param id derived from the event and its location, so it is the same whenever any process reports the event again
+ * @param at wall-clock time
+ * @param release the affected release, if any
+ * @param clusters the affected clusters; empty if the event is not specific to a cluster
+ * @param batch the batch number, starting at 1; 0 if there is no batch
+ * @param batches the number of batches; 0 if unknown
+ * @param outcome how the release ended, as the step returns it; empty if it has not ended
+ * @param text a human-readable line
  */
 public record Notice(
         String id,
@@ -32,7 +30,7 @@ public record Notice(
         String outcome,
         String text) {
     private static final int LONGEST = 2_000;
-    /** Where people vote, below a run of Jenkins; no other run has an address. */
+    /** The path of the approval page, relative to a Jenkins run. Only Jenkins runs have a URL. */
     private static final String VOTES = "grey-approvals/";
 
     public Notice {
@@ -42,76 +40,74 @@ public record Notice(
     }
 
     /**
-     * One that says that nothing has happened.
+     * Creates a test notification.
      *
-     * @param url where it comes from; empty: not known
+     * @param url the URL of the sender; empty if unknown
      */
     public static Notice test(Instant at, String url, String text) {
         Run nobody = new Run(Kind.TEST.word(), url);
         return new Notice("test/" + at, at, Kind.TEST, nobody, Optional.empty(), List.of(), 0, 0, "", text);
     }
 
-    /** The page where people look at it, or vote; empty: there is none. */
+    /** The URL of the run's page, or of its approval page if a vote is open. Empty if the run has no URL. */
     public String page() {
         return run.ballot().isPresent() && !run.url().isEmpty() ? run.url() + VOTES : run.url();
     }
 
     /**
-     * A run.
+     * The run in which an event happened.
      *
-     * @param id identifies it, such as {@code shop/release#12}
-     * @param url of its page; empty: it has none
-     * @param ballot what people can vote on in it now; empty: nothing
+     * @param id such as {@code shop/release#12}
+     * @param url the URL of the run's page; empty if it has none
+     * @param ballot the open vote, if any
      */
     public record Run(String id, String url, Optional<Ballot> ballot) {
-        /** One in which there is nothing to vote on. */
+        /** Creates a run without an open vote. */
         public Run(String id, String url) {
             this(id, url, Optional.empty());
         }
     }
 
     /**
-     * An approval that waits for votes.
+     * An approval that is waiting for votes.
      *
-     * @param approval its id in the run
-     * @param code names what is asked now: a vote is for nothing else
+     * @param approval the id of the approval within the run
+     * @param code identifies the current question, so that a vote cannot count for a different one
      */
     public record Ballot(String approval, String code) {}
 
     /**
-     * What is released.
+     * The app that is being released.
      *
-     * @param id of the release; empty while it has not begun
-     * @param app its name
-     * @param namespace the app's
-     * @param image as resolved, or as it was asked for while that is not known; empty: not known
-     * @param earlier whether it is an earlier version that somebody goes back to
+     * @param id the release id; empty until the release has started
+     * @param image the resolved image, or the requested image until it is resolved; empty if unknown
+     * @param earlier whether the release rolls back to an earlier version
      */
     public record Subject(String id, String app, String namespace, String image, boolean earlier) {
-        /** Of a new version. */
+        /** Creates the subject of a release of a new version. */
         public Subject(String id, String app, String namespace, String image) {
             this(id, app, namespace, image, false);
         }
     }
 
-    /** The sorts of what happens. */
+    /** The event types. */
     public enum Kind {
-        /** A release begins. */
+        /** A release has started. */
         STARTED,
-        /** It is a cluster's turn. */
+        /** The release has started in a cluster. */
         CLUSTER_STARTED,
-        /** A batch serves and was found good. */
+        /** A batch is serving and has passed its checks. */
         BATCH_DONE,
         /** A cluster runs the new version. */
         CLUSTER_DONE,
-        /** People are asked. */
+        /** The run is waiting for approvers. */
         WAITING_FOR_APPROVAL,
-        /** Somebody voted, or it was decided by votes. */
+        /** An approver has voted, or the votes have decided the approval. */
         APPROVAL,
-        /** A release is paused until a person says how to go on. */
+        /** A release is paused until a user decides how to continue. */
         PAUSED,
         RESUMED,
-        /** A cluster does not answer. */
+        /** A cluster is unreachable. */
         UNREACHABLE,
         REACHABLE,
         /** A check failed or was stopped. */
@@ -120,17 +116,17 @@ public record Notice(
         ROLLING_BACK,
         /** A cluster runs the old version again. */
         ROLLED_BACK,
-        /** A release is over. */
+        /** A release has ended. */
         ENDED,
         /** A test notification. */
         TEST;
 
-        /** As people write it, such as {@code batch-done}. */
+        /** The name in configuration and payloads, such as {@code batch-done}. */
         public String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
-        /** The kind of this word, if there is one. */
+        /** Returns the kind with this name, if there is one. */
         public static Optional<Kind> of(String word) {
             return Stream.of(values()).filter(kind -> kind.word().equals(word)).findFirst();
         }

@@ -10,30 +10,33 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends one notice to one destination. */
+/** Sends one notification to one destination. */
 public final class NoticeDelivery {
-    /** Six tries, in all at most eleven minutes: less than the quarter of an hour for which a signature is good. */
+    /** Six attempts take at most eleven minutes, which is less than the 15 minutes for which a signature is valid. */
     static final RetryPolicy PATIENCE = new RetryPolicy(
             6, Duration.ofSeconds(1), Duration.ofMinutes(1), Duration.ofMinutes(2), Duration.ofSeconds(10));
 
     private NoticeDelivery() {}
 
     /**
-     * Sends it; answers 429, 5xx, broken connections and silence are tried again, since receivers tell by the id what
-     * they have had.
+     * Sends a notification. Retries after 429, 5xx, broken connections and timeouts, because receivers can recognize
+     * duplicates by the id.
      *
-     * @return fails with an {@link HttpFailure}
+     * @return a future that fails with an {@link HttpFailure} on error
      */
     public static CompletableFuture<Void> send(Destination to, Notice notice) {
         return send(to, notice, to.client().repeating(PATIENCE));
     }
 
-    /** As {@link #send}, but once: for people who wait for the answer. */
+    /** Like {@link #send}, but without retries, for a user who is waiting for the result. */
     public static CompletableFuture<Void> tried(Destination to, Notice notice) {
         return send(to, notice, to.client().repeating(PATIENCE.once()));
     }
 
-    /** Those two are thrown with words for people; of others the message may be anything, a secret too. */
+    /**
+     * Only these two exception types have user-facing messages. The message of any other exception might contain a
+     * secret.
+     */
     private static String words(RuntimeException thrown) {
         return thrown instanceof IllegalStateException || thrown instanceof IllegalArgumentException
                 ? thrown.getMessage()
@@ -53,7 +56,7 @@ public final class NoticeDelivery {
                     HttpRequest.newBuilder(written.url()).POST(BodyPublishers.ofByteArray(written.body()));
             written.headers().forEach(request::header);
             HttpCaller caller = new HttpCaller(system, client).quiet();
-            // what a form adds to an address may be a token, which a server might repeat
+            // The format may have added a token to the URL, and the server might echo it.
             return (written.url().equals(to.url()) ? caller : caller.quotingNothing())
                     .send(doing, request.build())
                     .thenAccept(reply -> form.refusal(reply.text()).ifPresent(why -> {
@@ -61,8 +64,8 @@ public final class NoticeDelivery {
                         throw new HttpFailure(system, doing, Reason.INVALID, reply.status(), words, "");
                     }));
         } catch (RuntimeException e) {
-            // the secret cannot be had, or the login is none: whatever it is, those that follow are not to wait for
-            // ever
+            // The secret is unavailable or the credentials are invalid. Fail the future so that later notifications are
+            // not blocked forever.
             return CompletableFuture.failedFuture(new HttpFailure(system, doing, Reason.UNAUTHORIZED, 0, words(e), ""));
         }
     }

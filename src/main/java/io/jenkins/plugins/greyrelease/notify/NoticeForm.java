@@ -4,21 +4,23 @@ import io.jenkins.plugins.greyrelease.extension.NamedExtension;
 import java.time.Instant;
 import java.util.Optional;
 
-/** How a receiver wants to be told what happened. An extension point. */
+/** Extension point for the message format of a type of notification receiver. */
 public interface NoticeForm extends NamedExtension {
 
     /**
-     * What is sent by {@code POST}. If a receiver does not answer, the same is sent again.
+     * Builds the {@code POST} request for a notification. Retries send the same request again.
      *
-     * @param at when it is signed
-     * @throws IllegalStateException if it cannot be written, such as without a secret; the message is for people
+     * @param at the time of signing
+     * @throws IllegalStateException with a user-facing message if the request cannot be built, for example without a
+     *     secret
      */
     NoticeRequest write(Notice notice, NoticeReceiver receiver, Instant at);
 
     /**
-     * Why a receiver has not taken a notice, although it answered with a status of 200 to 299; empty: it has.
+     * Returns the reason why the receiver rejected a notification despite a 2xx status, or empty if it accepted the
+     * notification.
      *
-     * @param answer the body of the answer
+     * @param answer the response body
      */
     default Optional<String> refusal(String answer) {
         return Optional.empty();

@@ -5,16 +5,16 @@ import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.temporal.ChronoUnit;
 
 /**
- * A notice as the body of a webhook, version 1 of it, as {@code docs/notifications.md} describes it: keys are only ever
- * added, and those that have nothing to say are left out.
+ * Serializes a notification as version 1 of the webhook payload, as described in {@code docs/notifications.md}. Keys
+ * may be added to the format but never removed. Keys with empty values are omitted.
  */
 public final class NoticeJson {
-    /** Of the body. */
+    /** The version of the payload format. */
     public static final int VERSION = 1;
 
     private NoticeJson() {}
 
-    /** The body, in UTF-8; the same bytes for the same notice. */
+    /** Returns the payload in UTF-8. The same notification always gives the same bytes. */
     public static byte[] body(Notice notice) {
 
         ObjectNode tree = Json.createObjectNode();

@@ -1,16 +1,15 @@
 package io.jenkins.plugins.greyrelease.notify;
 
 /**
- * Hears what happens in runs.
+ * Receives the events of runs.
  *
- * <p>Threads: any; what happens in one release is told in order. A listener never blocks and never throws: nobody waits
- * for it.
+ * <p>May be called on any thread. The events of one release arrive in order. A listener must not block or throw.
  */
 @FunctionalInterface
 public interface NoticeListener {
-    /** Nobody. */
+    /** Ignores all events. */
     NoticeListener NONE = notice -> {};
 
-    /** Something has happened. The same may be told again, under the same id. */
+    /** Handles an event. The same event may be delivered again with the same id. */
     void hear(Notice notice);
 }

@@ -6,12 +6,12 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * Who is told, as it is configured.
+ * The configuration of a notification receiver.
  *
- * @param url without secrets: everybody may read it
- * @param secret for a signature; empty: none is configured
- * @param login a token, or user and password, wherever the receiver wants them: in a header, the address or the body
- * @param name of the notification in the configuration; empty: unknown
+ * @param url contains no secrets, because every user may read it
+ * @param secret the signing secret; empty if none is configured
+ * @param login a token, or a username and password. The format decides whether they go in a header, the URL or the body
+ * @param name the name of the notification in the configuration; empty if unknown
  */
 public record NoticeReceiver(URI url, String secret, ServiceLogin login, String name) {
     /** A receiver without a name. */
@@ -19,7 +19,7 @@ public record NoticeReceiver(URI url, String secret, ServiceLogin login, String 
         this(url, secret, login, "");
     }
 
-    /** Takes its secrets out of what it answers. */
+    /** Removes this receiver's secrets from its responses. */
     Redaction redaction() {
         return Redaction.of(login.header().stream().toList()).and(List.of(secret));
     }

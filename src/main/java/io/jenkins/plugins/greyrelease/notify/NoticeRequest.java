@@ -4,11 +4,11 @@ import java.net.URI;
 import java.util.Map;
 
 /**
- * What is sent for a notice.
+ * The HTTP request for a notification.
  *
- * @param url perhaps with a token or a signature in it
- * @param headers {@code Content-Type} among them
- * @param body nobody changes it
+ * @param url may contain a token or a signature
+ * @param headers includes {@code Content-Type}
+ * @param body must not be modified
  */
 public record NoticeRequest(URI url, Map<String, String> headers, byte[] body) {
     public NoticeRequest {

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Sends notices to all destinations that want them. Their configuration may change at any time.
+ * Sends notifications to all destinations that subscribe to them. The configuration may change at any time.
  *
  * <p>Thread-safe.
  */
@@ -20,9 +20,9 @@ public final class NotificationSender implements NoticeListener {
     private final Map<String, DestinationSender> sender = new TreeMap<>();
 
     /**
-     * @param destinations as they are configured now; may fail if they are wrong
-     * @param executor where secrets are read and bodies written
-     * @param log takes what people should know: what was dropped, and why
+     * @param destinations supplies the current configuration; may throw if it is invalid
+     * @param executor reads secrets and builds request bodies
+     * @param log receives user-facing messages about dropped notifications
      */
     public NotificationSender(Supplier<List<Destination>> destinations, Executor executor, Consumer<String> log) {
         this.destinations = destinations;
@@ -47,7 +47,7 @@ public final class NotificationSender implements NoticeListener {
         return sender.computeIfAbsent(name, same -> new DestinationSender(same, executor, log));
     }
 
-    /** Completes when nothing waits to be sent. */
+    /** Completes when all queues are empty. */
     public synchronized CompletableFuture<Void> idle() {
         return CompletableFuture.allOf(
                 sender.values().stream().map(DestinationSender::idle).toArray(CompletableFuture<?>[]::new));

@@ -5,23 +5,23 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The ids of notices that were heard lately. Not thread-safe. */
+/** A bounded set of the ids of recent notifications. Not thread-safe. */
 public final class RecentIds {
     private final int most;
     private final Set<String> ids = new LinkedHashSet<>();
 
-    /** @param most how many are kept; the oldest go first */
+    /** @param most the capacity; the oldest ids are evicted first */
     public RecentIds(int most) {
         this.most = most;
     }
 
-    /** As above, with what was heard before. */
+    /** Creates a set that already contains the given ids. */
     public RecentIds(int most, Collection<String> before) {
         this(most);
         before.forEach(this::add);
     }
 
-    /** Takes one down; false if it was there. */
+    /** Adds an id. Returns false if it was already present. */
     public boolean add(String id) {
         boolean fresh = ids.add(id);
         if (ids.size() > most) {
@@ -30,7 +30,7 @@ public final class RecentIds {
         return fresh;
     }
 
-    /** All of them, the oldest first. */
+    /** Returns all ids, oldest first. */
     public List<String> ids() {
         return List.copyOf(ids);
     }

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tells another system, such as a ticket, what happens in one run. It writes at most once in {@link #SPACING}, and
- * always what it heard last. What fails is tried again, at longer and longer distances; for an hour after the run's
- * end.
+ * Reports the progress of one run to an external system, such as a ticket. Writes at most once per {@link #SPACING},
+ * and always writes the latest state. Failed writes are retried with exponential backoff until one hour after the run
+ * has ended.
  *
- * <p>Threads: where {@link RunFollowers#execute} runs it, one thing after the other.
+ * <p>All work runs serially through {@link RunFollowers#execute}.
  */
 public abstract class RunFollower {
-    /** Between two writes. */
+    /** The minimum time between two writes. */
     public static final Duration SPACING = Duration.ofSeconds(5);
 
     private static final Duration FIRST_WAIT = Duration.ofSeconds(10);
@@ -30,53 +30,52 @@ public abstract class RunFollower {
     private Duration since;
     private int failures;
 
-    /** @param all where it is kept, and where its work is done */
+    /** @param all holds this follower and executes its work */
     protected RunFollower(RunFollowers<?> all) {
         this.all = all;
     }
 
     /**
-     * What came of a write.
+     * The result of a write.
      *
-     * @param noted notes what is written by now
-     * @param failed what went wrong, in words for people; none: nothing
+     * @param noted records what has been written
+     * @param failed user-facing error messages; empty on success
      */
     public record Attempt(Runnable noted, List<String> failed) {}
 
     /** Identifies the run, such as {@code shop/release#12}. */
     protected abstract String run();
 
-    /** What of the other system it writes to, such as the key of a ticket. */
+    /** The object in the external system that is written to, such as a ticket key. */
     protected abstract String target();
 
-    /** Something has happened in the run. */
+    /** Handles an event of the run. */
     protected abstract void hear(Notice notice);
 
-    /** The run has ended; called once. */
+    /** Called once when the run has ended. */
     protected abstract void noteEnd(boolean success, String how);
 
-    /** Whether the run has ended. */
     protected abstract boolean hasEnded();
 
-    /** The run is called otherwise by now. */
+    /** Called when the id of the run has changed. */
     protected abstract void rename(String run);
 
-    /** Whether the other system does not know everything yet. */
+    /** Whether there are updates that the external system has not received yet. */
     protected abstract boolean isBehind();
 
-    /** Writes what is to be written now; never fails. */
+    /** Writes the pending updates. The future never fails. */
     protected abstract CompletableFuture<Attempt> write();
 
-    /** What the other system does not know, in words; none: nothing. */
+    /** Describes the pending updates; empty if there are none. */
     protected abstract List<String> untold();
 
-    /** Begins the lines of the log: the step that the run was tied with. */
+    /** The name of the step that linked the run, used as the prefix of log lines. */
     protected abstract String step();
 
-    /** Nothing more is to be done: what was stored goes. */
+    /** Deletes the stored state after all work is done. */
     protected abstract void drop();
 
-    /** Completes when the other system knows how the run has ended, or nothing more is tried. */
+    /** Completes when the run's result has been reported, or when retries have been given up. */
     final CompletableFuture<Void> over() {
         return over;
     }
@@ -88,7 +87,7 @@ public abstract class RunFollower {
         }
     }
 
-    /** After a restart of the process. */
+    /** Resumes reporting after a process restart. */
     final void goOn() {
         if (hasEnded() || isBehind()) {
             since = all.scheduler().elapsed();
@@ -96,12 +95,12 @@ public abstract class RunFollower {
         }
     }
 
-    /** Writes soon. */
+    /** Schedules a write. */
     protected final void plan() {
         plan(SPACING);
     }
 
-    /** Writes soon, but not sooner than this after the last time. */
+    /** Schedules a write no sooner than the given time after the previous write. */
     private void plan(Duration distance) {
         if (planned || busy) {
             return;
@@ -171,7 +170,7 @@ public abstract class RunFollower {
         later(wait.compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : wait);
     }
 
-    /** Nothing is to be told. A release may go on when its run has ended. */
+    /** Called when there is nothing to report. The follower stays open while a release outlives its run. */
     private void rest() {
         if (!hasEnded()) {
             return;

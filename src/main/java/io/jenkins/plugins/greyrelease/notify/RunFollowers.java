@@ -13,9 +13,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * All that tell one kind of system what happens in runs. The system may be slow or down: nobody waits for it.
+ * The followers that report runs to one type of external system. Callers never wait for that system, which may be slow
+ * or down.
  *
- * <p>Thread-safe: what is asked of it happens a little later, one thing after the other.
+ * <p>Thread-safe: calls are executed asynchronously and serially.
  */
 public abstract class RunFollowers<F extends RunFollower> implements NoticeListener {
     private final Scheduler scheduler;
@@ -23,14 +24,14 @@ public abstract class RunFollowers<F extends RunFollower> implements NoticeListe
     private final Predicate<String> busy;
     private final SerialExecutor serial;
     private final Map<String, F> tied = new TreeMap<>();
-    /** Those of {@link #tied} that the process before has left, until they are gone on with. */
+    /** The followers in {@link #tied} that were restored from the previous process and have not been resumed yet. */
     private final List<F> left = new ArrayList<>();
 
     private boolean read;
 
     /**
-     * @param log takes what people should know of a run: the run and a line
-     * @param busy whether a release of a run that has ended goes on without it
+     * @param log receives a run id and a user-facing line about that run
+     * @param busy whether a run that has ended still has a release in progress
      */
     protected RunFollowers(Scheduler scheduler, BiConsumer<String, String> log, Predicate<String> busy) {
         this.scheduler = scheduler;
@@ -41,20 +42,20 @@ public abstract class RunFollowers<F extends RunFollower> implements NoticeListe
                 defect -> log.accept("", "a mistake in what tells other systems, please report this: " + defect));
     }
 
-    /** Those that the process before has left; asked for once. */
+    /** Loads the followers that the previous process stored. Called once. */
     protected abstract List<F> stored();
 
-    /** Takes up one for a run, in place of none. */
+    /** Registers a new follower. */
     protected final void add(F follower) {
         tied.put(key(follower), follower);
     }
 
-    /** The one that tells this system of the run. */
+    /** Returns the follower that reports this run to this target. */
     protected final Optional<F> of(String run, String target) {
         return Optional.ofNullable(tied().get(key(run, target)));
     }
 
-    /** Includes those that the previous process has left. */
+    /** Returns all followers, including those that the previous process stored. */
     private Map<String, F> tied() {
         if (!read) {
             read = true;
@@ -84,10 +85,10 @@ public abstract class RunFollowers<F extends RunFollower> implements NoticeListe
     }
 
     /**
-     * A run has ended; once it is told so, that stays.
+     * Reports that a run has ended. Later calls do not change the result.
      *
-     * @param how the end in a word
-     * @return completes when the other systems know, or nothing more is tried
+     * @param how the result as one word
+     * @return completes when the result has been reported, or when retries have been given up
      */
     public final CompletableFuture<Void> ended(String run, boolean success, String how) {
         CompletableFuture<Void> all = new CompletableFuture<>();
@@ -100,7 +101,7 @@ public abstract class RunFollowers<F extends RunFollower> implements NoticeListe
         return all;
     }
 
-    /** A job was renamed: {@code from} and {@code to} are what the ids of its runs begin with. */
+    /** Handles the renaming of a job. {@code from} and {@code to} are the old and new prefixes of its run ids. */
     public final void renamed(String from, String to) {
         serial.execute(() -> List.copyOf(tied().values()).stream()
                 .filter(each -> each.run().startsWith(from))
@@ -112,9 +113,9 @@ public abstract class RunFollowers<F extends RunFollower> implements NoticeListe
     }
 
     /**
-     * Goes on with what the process before has left.
+     * Resumes the followers that the previous process stored.
      *
-     * @param success whether a run has succeeded; empty: it has not ended
+     * @param success whether a run has succeeded; empty if it has not ended
      */
     public final void resume(Function<String, Optional<Boolean>> success) {
         serial.execute(() -> {
@@ -127,7 +128,7 @@ public abstract class RunFollowers<F extends RunFollower> implements NoticeListe
         });
     }
 
-    /** What other systems do not know yet, for people; empty: nothing. */
+    /** Describes the updates that have not been reported yet; empty if there are none. */
     public final CompletableFuture<List<String>> untold() {
         CompletableFuture<List<String>> answer = new CompletableFuture<>();
         serial.execute(() -> answer.complete(
@@ -139,12 +140,11 @@ public abstract class RunFollowers<F extends RunFollower> implements NoticeListe
         tied.remove(key(follower));
     }
 
-    /** Runs something where all of this happens. */
+    /** Runs a task on the serial executor. */
     protected final void execute(Runnable task) {
         serial.execute(task);
     }
 
-    /** Time and threads. */
     public final Scheduler scheduler() {
         return scheduler;
     }

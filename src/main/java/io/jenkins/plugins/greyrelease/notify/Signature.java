@@ -6,14 +6,13 @@ import java.time.Instant;
 import java.util.HexFormat;
 
 /**
- * The signature of a webhook: HMAC-SHA256 (RFC 2104) with the shared secret over the second in which it was signed, a
- * dot, and the body. The second is signed too, so that a receiver can refuse what somebody sends again later.
+ * The signature of a webhook: HMAC-SHA256 (RFC 2104) with the shared secret over the Unix timestamp, a dot, and the
+ * body. The timestamp is signed so that a receiver can reject replayed requests.
  *
- * <p>Example: secret {@code s3cret}, second 1700000000 and body <code>{"version":1}</code> give
+ * <p>Example: secret {@code s3cret}, timestamp 1700000000 and body <code>{"version":1}</code> give
  * {@code t=1700000000,v1=}{@value #EXAMPLE}.
  */
 public final class Signature {
-    /** The header that has it. */
     public static final String HEADER = "X-Grey-Release-Signature";
 
     static final String EXAMPLE = "a88b61052c4236878628e418fb04bb6048d23e65d5ad3c5daf2866200cb2994f";
@@ -21,11 +20,11 @@ public final class Signature {
     private Signature() {}
 
     /**
-     * What the header says.
+     * Returns the value of the signature header.
      *
-     * @param secret that both sides know
-     * @param at when it is signed; parts of a second do not count
-     * @param body byte for byte as it is sent
+     * @param secret the shared secret
+     * @param at the time of signing; fractions of a second are ignored
+     * @param body the exact bytes that are sent
      */
     public static String of(String secret, Instant at, byte[] body) {
         long second = at.getEpochSecond();

@@ -5,10 +5,12 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The form of {@code docs/notifications.md}: {@link NoticeJson}, signed in a header by {@link Signature}. */
+/**
+ * The format that {@code docs/notifications.md} describes: a {@link NoticeJson} body with a {@link Signature} header.
+ */
 @Extension
 public final class SignedJson implements NoticeForm {
-    /** Of receivers for which no other form is configured. */
+    /** The name of this format, which is the default. */
     public static final String NAME = "json";
 
     /** The header that names the event. */

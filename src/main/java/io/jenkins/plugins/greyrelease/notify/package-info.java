@@ -1,5 +1,5 @@
 /**
- * Notifications about runs and their releases: the interface, and signed webhooks that keep the order, try again, and
+ * Notifications about runs and their releases: the interfaces, and signed webhooks that preserve order, retry, and
  * never delay a release.
  */
 package io.jenkins.plugins.greyrelease.notify;

@@ -54,7 +54,7 @@ class NoticesTest {
                         + "\"text\":\"hello\",\"run\":{\"id\":\"grey 1\"}}");
     }
 
-    /** Whoever is told of it can vote with the REST API of the run. */
+    /** The receiver needs these fields to vote through the run's REST API. */
     @Test
     void anOpenApprovalIsNamed() {
         Notice asked = new Notice(
@@ -73,7 +73,7 @@ class NoticesTest {
         assertThat(asked.page()).isEqualTo(BATCH.run().url() + "grey-approvals/");
     }
 
-    /** The same comes of {@code printf '1700000000.{"version":1}' | openssl dgst -sha256 -hmac s3cret}. */
+    /** The expected value comes from {@code printf '1700000000.{"version":1}' | openssl dgst -sha256 -hmac s3cret}. */
     @Test
     void theSignatureIsThatOfOpenssl() {
         byte[] body = "{\"version\":1}".getBytes(StandardCharsets.UTF_8);

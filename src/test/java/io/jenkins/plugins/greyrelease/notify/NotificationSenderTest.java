@@ -32,7 +32,7 @@ class NotificationSenderTest {
     private final VirtualTime time = new VirtualTime();
     private final List<String> log = new ArrayList<>();
     private final StandInReceiver receiver = new StandInReceiver("s3cret", time, line -> {});
-    /** What it answers in place of the truth, one each. */
+    /** Canned responses that replace the receiver's own, one per request. */
     private final Deque<HttpReply> answers = new ArrayDeque<>();
 
     private final List<HttpCall> calls = new ArrayList<>();
@@ -88,7 +88,7 @@ class NotificationSenderTest {
         assertThat(log).isEmpty();
     }
 
-    /** As chats of several makers want it: signed in the address, and refusals have the status 200. */
+    /** Behaves like several real chats: the signature is in the URL, and rejections have status 200. */
     private static final class ChatForm implements NoticeForm {
         @Override
         public String name() {

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code docs/notifications.md} shows is what is sent, and its receiver takes it. */
+/**
+ * Checks that the examples in {@code docs/notifications.md} match what is sent, and that its sample receiver accepts
+ * them.
+ */
 class NotificationsDocTest {
     private static String doc() throws IOException {
         return Files.readString(Path.of("docs/notifications.md"));
@@ -51,7 +54,7 @@ class NotificationsDocTest {
         assertThat(doc()).contains(Signature.of("s3cret", Instant.ofEpochSecond(1_700_000_000), body));
     }
 
-    /** Skipped where there is no Python. */
+    /** Skipped if Python is not installed. */
     @Test
     void theReceiverTakesWhatIsSentOnceAndNothingElse(@TempDir Path folder) throws Exception {
         Assumptions.assumeTrue(python("--version") == 0, "python3 is not installed");
@@ -84,7 +87,7 @@ class NotificationsDocTest {
                     new ProcessBuilder("python3", argument).inheritIO().start();
             return process.waitFor(LastResort.MINUTES, TimeUnit.MINUTES) ? process.exitValue() : -1;
         } catch (IOException e) {
-            // there is none
+            // Python is not installed.
             return -1;
         }
     }

@@ -13,17 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the webhooks of all chats have in common: whoever knows the whole address may write there, so its last part is
- * kept among the credentials.
+ * Shared code for chat webhooks. Anyone who has the full URL can post to the chat, so the last part of the URL is
+ * stored as a credential.
  */
 final class ChatHook {
     private ChatHook() {}
 
     /**
-     * The configured address, then what is secret in it.
+     * Returns the configured URL followed by its secret part.
      *
-     * @param between such as {@code ?key=}
-     * @throws IllegalStateException with words for people, if there is no such credential
+     * @param between the separator, such as {@code ?key=}
+     * @throws IllegalStateException with a user-facing message if the credential is not a secret text
      */
     static String address(NoticeReceiver receiver, String between) {
         if (receiver.login() instanceof ServiceLogin.Bearer secret) {
@@ -39,16 +39,16 @@ final class ChatHook {
                     URI.create(address), Map.of("Content-Type", "application/json; charset=utf-8"), Json.bytes(body));
 
         } catch (IllegalArgumentException e) {
-            // its message would have the address
+            // Drop the cause, because its message contains the secret URL.
             throw new IllegalStateException("credentials: with them the address is none; store them again");
         }
     }
 
     /**
-     * Why a chat has not taken a message: those of Chinese makers answer 200 in any case.
+     * Returns the reason why a chat rejected a message. The Chinese chat services respond with 200 even on errors.
      *
-     * @param code the key of a number that is 0 if all went well
-     * @param words the key of what is wrong otherwise
+     * @param code the key of the error code, which is 0 on success
+     * @param words the key of the error message
      */
     static Optional<String> refusal(String answer, String code, String words) {
         JsonNode said;

@@ -5,11 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * What a chat shows of a notice.
+ * The content of a chat message for a notification.
  *
- * @param text where it happened, and the line of the log
- * @param link a page to look at, or to vote on; empty: there is none
- * @param linkText what the link says
+ * @param text the location of the event, followed by its log line
+ * @param link the URL of the run's page or approval page; empty if there is none
  */
 record ChatMessage(String text, String link, String linkText) {
     private static final int MOST_CLUSTERS = 3;
@@ -41,12 +40,14 @@ record ChatMessage(String text, String link, String linkText) {
         return new ChatMessage(text.replace('<', '＜'), link, linkText.replace('<', '＜'));
     }
 
-    /** All of it as plain text: chats make links of addresses. */
+    /** The message as plain text. Chats turn URLs into links automatically. */
     String plain() {
         return link.isEmpty() ? text : text + "\n" + linkText + ": " + link;
     }
 
-    /** The same with a text that was cut, so that it has at most so many bytes in UTF-8. */
+    /**
+     * The message as plain text, with the text truncated so that the result fits in the given number of UTF-8 bytes.
+     */
     String plain(int bytes) {
         int over = plain().getBytes(StandardCharsets.UTF_8).length - bytes;
         if (over <= 0) {

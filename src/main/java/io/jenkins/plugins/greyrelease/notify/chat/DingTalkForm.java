@@ -15,9 +15,10 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A custom robot in a group of DingTalk. With a secret it signs the time in milliseconds, in the address.
+ * The format for a custom robot in a DingTalk group. If a secret is configured, the URL includes a signature of the
+ * time in milliseconds.
  *
- * @see <a href="https://open.dingtalk.com/document/robots/customize-robot-security-settings">its documentation</a>
+ * @see <a href="https://open.dingtalk.com/document/robots/customize-robot-security-settings">DingTalk documentation</a>
  */
 @Extension
 public final class DingTalkForm implements NoticeForm {

@@ -13,10 +13,10 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A custom bot in a group of Feishu, or of Lark, as it is called elsewhere. With a secret it signs the time in seconds,
- * in the body: time and secret are the key, and nothing is signed with it.
+ * The format for a custom bot in a Feishu (Lark) group. If a secret is configured, the body includes a signature. The
+ * signature is the HMAC of an empty message, with the time in seconds and the secret as the key.
  *
- * @see <a href="https://open.feishu.cn/document/client-docs/bot-v3/add-custom-bot">its documentation</a>
+ * @see <a href="https://open.feishu.cn/document/client-docs/bot-v3/add-custom-bot">Feishu documentation</a>
  */
 @Extension
 public final class FeishuForm implements NoticeForm {

@@ -14,24 +14,24 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * Somebody clicked on a button of {@link SlackForm}.
+ * A click on a button that {@link SlackForm} posted.
  *
- * @param id the same if the request comes a second time
- * @param user id of the account in Slack
- * @param name how Slack calls it, for messages: people may choose it
- * @see <a href="https://docs.slack.dev/reference/interaction-payloads/block_actions-payload">what Slack sends</a>
+ * @param id stays the same if the request is delivered again
+ * @param user the Slack account id
+ * @param name the Slack username; for messages only, because users can choose it
+ * @see <a href="https://docs.slack.dev/reference/interaction-payloads/block_actions-payload">Slack's payload</a>
  */
 public record SlackClick(String id, String user, String name, boolean yes, Target target) {
     static final String YES = "grey-yes";
     static final String NO = "grey-no";
 
-    /** Slack's own limit, after which a request may be somebody's copy. */
+    /** Slack's limit on the age of a request. An older request may be a replay. */
     private static final Duration FRESH = Duration.ofMinutes(5);
 
     /**
-     * What the buttons of one message are for.
+     * The approval that the buttons of one message belong to.
      *
-     * @param notification the name of the notification that posted them; empty in buttons of older versions
+     * @param notification the name of the notification that posted the buttons; empty in buttons of older versions
      */
     public record Target(String run, Notice.Ballot ballot, String notification) {
 
@@ -55,11 +55,12 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
     }
 
     /**
-     * What proves that Slack has sent a request.
+     * The headers that prove that a request came from Slack.
      *
      * @param second the header {@code X-Slack-Request-Timestamp}
      * @param signature the header {@code X-Slack-Signature}
-     * @see <a href="https://docs.slack.dev/authentication/verifying-requests-from-slack">how Slack signs</a>
+     * @see <a href="https://docs.slack.dev/authentication/verifying-requests-from-slack">Verifying requests from
+     *     Slack</a>
      */
     public record Proof(String second, String signature) {
 
@@ -68,7 +69,7 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
             return "a signature of " + second;
         }
 
-        /** Whether the owner of this secret has signed this body just now. */
+        /** Whether the body was recently signed with this secret. */
         public boolean holds(String secret, byte[] body, Instant now) {
             if (secret.isEmpty() || !second.matches("\\d{1,12}")) {
                 return false;
@@ -82,7 +83,7 @@ public record SlackClick(String id, String user, String name, boolean yes, Targe
         }
     }
 
-    /** The click in the body of a request; empty if it is something else that people do in Slack. */
+    /** Parses the click in a request body. Returns empty for any other Slack interaction. */
     public static Optional<SlackClick> read(byte[] body) {
         String form = new String(body, StandardCharsets.UTF_8);
         if (!form.startsWith("payload=")) {

@@ -12,10 +12,10 @@ import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.Instant;
 
 /**
- * An incoming webhook of Slack. With the signing secret of its app, questions have buttons, and a {@link SlackClick} on
- * one is a vote.
+ * The format for a Slack incoming webhook. If the Slack app's signing secret is configured, approval requests have
+ * buttons, and a {@link SlackClick} counts as a vote.
  *
- * @see <a href="https://docs.slack.dev/messaging/sending-messages-using-incoming-webhooks">its documentation</a>
+ * @see <a href="https://docs.slack.dev/messaging/sending-messages-using-incoming-webhooks">Slack documentation</a>
  */
 @Extension
 public final class SlackForm implements NoticeForm {
@@ -28,7 +28,7 @@ public final class SlackForm implements NoticeForm {
     @Override
     public NoticeRequest write(Notice notice, NoticeReceiver receiver, Instant at) {
         ChatMessage message = ChatMessage.of(notice);
-        // what notifications on a phone show
+        // The top-level text is shown in push notifications.
         ObjectNode body = Json.createObjectNode().put("text", escaped(message.text()));
         ArrayNode blocks = body.putArray("blocks");
         section(blocks, "plain_text", message.text());
@@ -64,7 +64,7 @@ public final class SlackForm implements NoticeForm {
                 .put("text", text);
     }
 
-    /** The three characters that have a meaning in all texts of Slack. */
+    /** Escapes the three characters that are special in all Slack text. */
     private static String escaped(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }

@@ -10,11 +10,12 @@ import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.time.Instant;
 
 /**
- * A workflow of Microsoft Teams that posts what its webhook gets: an adaptive card, whose runs of text are shown as
- * they are.
+ * The format for a Microsoft Teams workflow that posts what its webhook receives. The message is an Adaptive Card with
+ * {@code TextRun} elements, which are shown verbatim.
  *
- * @see <a href="https://learn.microsoft.com/microsoftteams/platform/webhooks-and-connectors/how-to/connectors-using">
- *     its documentation</a>
+ * @see <a
+ *     href="https://learn.microsoft.com/microsoftteams/platform/webhooks-and-connectors/how-to/connectors-using">Teams
+ *     documentation</a>
  */
 @Extension
 public final class TeamsForm implements NoticeForm {

@@ -11,13 +11,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A robot in a group of WeCom. It has no signature: who knows its key may write.
+ * The format for a robot in a WeCom group. Requests are not signed: anyone who has the key can post.
  *
- * @see <a href="https://developer.work.weixin.qq.com/document/path/91770">its documentation</a>
+ * @see <a href="https://developer.work.weixin.qq.com/document/path/91770">WeCom documentation</a>
  */
 @Extension
 public final class WeComForm implements NoticeForm {
-    /** Bytes of a text. */
+    /** The maximum length of a message in bytes. */
     static final int LONGEST = 2048;
 
     @Override

@@ -1,2 +1,2 @@
-/** Notifications as the chats of several makers take them. */
+/** Notification formats for chat services. */
 package io.jenkins.plugins.greyrelease.notify.chat;

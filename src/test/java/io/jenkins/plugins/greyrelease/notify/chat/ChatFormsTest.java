@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Bodies and signatures are those of the makers' documentation, to which each form has a link. The two signatures were
- * computed by its examples in Python, with the secret {@code SECs3cret}.
+ * The expected bodies and signatures follow the vendors' documentation, which each format links to. The two signatures
+ * were computed with the vendors' Python examples and the secret {@code SECs3cret}.
  */
 class ChatFormsTest {
     private static final Instant AT = Instant.ofEpochSecond(1_700_000_000);
@@ -144,7 +144,7 @@ class ChatFormsTest {
                 .doesNotContain("button");
     }
 
-    /** A run at a terminal. */
+    /** A run from the command line has no page. */
     @Test
     void withoutAPageThereIsNoLink() {
         Notice test = Notice.test(AT, "", "a test");
@@ -169,7 +169,7 @@ class ChatFormsTest {
                 .hasNoCause();
     }
 
-    /** Answers of DingTalk and WeCom to a wrong key, and of Feishu to a wrong signature. */
+    /** The responses are those of DingTalk and WeCom to a wrong key, and of Feishu to a wrong signature. */
     @Test
     void refusalsWithTheStatus200AreHeard() {
         for (String name : List.of("dingtalk", "wecom")) {

@@ -9,7 +9,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class SlackClickTest {
-    /** The example of Slack's own documentation, whose signature is known. */
+    /** The example from Slack's documentation, which has a known signature. */
     private static final String SECRET = "8f742231b10e8888abcd99yyyzzz85a5";
 
     private static final String BODY =
@@ -50,7 +50,7 @@ class SlackClickTest {
         return ("payload=" + URLEncoder.encode(json, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** As Slack's documentation of {@code block_actions} has it, shortened. */
+    /** The payload is a shortened version of the {@code block_actions} example in Slack's documentation. */
     @Test
     void aClickComesBackWithWhatTheButtonWasFor() {
         SlackClick.Target target = new SlackClick.Target("店/release#12", new Notice.Ballot("a1", "3f9a0b12"), "ops");
