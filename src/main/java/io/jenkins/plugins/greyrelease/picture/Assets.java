@@ -5,7 +5,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Style sheet and script of the drawing, for pages that carry them inside; a server can serve the files themselves. */
+/**
+ * The style sheet and script of the charts, for pages that inline them. A server can serve the files directly instead.
+ */
 public final class Assets {
     private Assets() {}
 
@@ -14,15 +16,15 @@ public final class Assets {
         return text(Assets.class, "picture.css");
     }
 
-    /** The script: it makes charts readable by pointer and keyboard; without it they are complete, but still. */
+    /** The script that adds pointer and keyboard interaction. Without it, the charts are complete but static. */
     public static String script() {
         return text(Assets.class, "picture.js");
     }
 
     /**
-     * A text file that lies beside a class.
+     * Reads a text resource from the package of a class.
      *
-     * @throws UncheckedIOException if it cannot be read: the program is not whole
+     * @throws UncheckedIOException if the resource cannot be read, which means that the installation is incomplete
      */
     public static String text(Class<?> beside, String name) {
         try (InputStream in = beside.getResourceAsStream(name)) {

@@ -20,16 +20,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Pods of one app over time as a stacked area: new and serving at the bottom, then new and starting, old and serving,
- * old and not serving; a dashed line for the number wanted.
+ * A stacked area chart of one app's pods over time. From the bottom: new and serving, new and starting, old and
+ * serving, old and not serving. A dashed line shows the desired number of pods.
  */
 public final class Chart {
-    /** Labels of the upright axis stand at least this part of its height apart. */
+    /** The minimum distance between y-axis labels, as a fraction of the axis height. */
     private static final double CLOSE = 0.15;
-    /** Labels of times this near to the beginning (percent) start there, rather than having it in their middle. */
+    /** Time labels within this percentage of the left edge are left-aligned instead of centred. */
     private static final double EDGE = 3;
 
-    /** Areas reach this far (percent) below the next one, so that no gap shows between them. */
+    /** Each area overlaps the next by this percentage, so that no gap shows between them. */
     private static final double SEAM = 0.05;
 
     private final TimeAxis axis;
@@ -39,9 +39,9 @@ public final class Chart {
     private final int top;
 
     /**
-     * @param end when the drawing ends, from the axis's zero
-     * @param samples of one app in one cluster, in order; one at least
-     * @param marks that concern it, in order
+     * @param end the end of the chart, relative to the start of the axis
+     * @param samples at least one sample of one app in one cluster, in order
+     * @param marks the marks for this chart, in order
      */
     public Chart(TimeAxis axis, Duration end, List<PodSample> samples, List<Mark> marks) {
         this.axis = axis;
@@ -57,9 +57,9 @@ public final class Chart {
     }
 
     /**
-     * The chart with its caption and its numbers as a table.
+     * Renders the chart with its caption and a table of its numbers.
      *
-     * @param id of the figure, of its own in the page
+     * @param id the HTML id of the figure, unique within the page
      * @param title such as {@code cart in gd9-a}
      */
     public ContainerTag<?> figure(String id, String title) {
@@ -161,7 +161,7 @@ public final class Chart {
         }
     }
 
-    /** A little air above the highest number keeps the line of the wanted pods visible. */
+    /** Leaves a margin above the highest value, so that the line of desired pods stays visible. */
     private double y(int pods) {
         return 100 - 94.0 * pods / top;
     }
@@ -173,7 +173,10 @@ public final class Chart {
                 .with(each(yTicks(), pods -> Svg.text(100, y(pods), Integer.toString(pods), "tick")));
     }
 
-    /** None, as many as are wanted at the end, and the most; where two would touch, the most goes. */
+    /**
+     * Returns zero, the final desired count and the maximum. The desired count is omitted if it is too close to zero,
+     * and the maximum if it is too close to the desired count.
+     */
     private List<Integer> yTicks() {
         int wanted = samples.get(samples.size() - 1).desired();
         if (wanted < CLOSE * top) {

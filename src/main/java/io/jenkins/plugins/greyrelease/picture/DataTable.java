@@ -12,16 +12,16 @@ import static j2html.TagCreator.tr;
 import j2html.tags.ContainerTag;
 import java.util.List;
 
-/** A table of a report. Some of its looks are attributes: Jenkins shows files of builds without their styles. */
+/** A table in a report. Some styling is done with attributes, because Jenkins blocks the styles of build artifacts. */
 public final class DataTable {
     private DataTable() {}
 
     /**
-     * The table.
+     * Renders a table.
      *
-     * @param cls its class, for style sheets
-     * @param caption empty: none
-     * @param rows each a {@code tr}
+     * @param cls the CSS class
+     * @param caption empty for no caption
+     * @param rows {@code tr} elements
      */
     public static ContainerTag<?> of(
             String cls, String caption, List<String> columns, List<? extends ContainerTag<?>> rows) {

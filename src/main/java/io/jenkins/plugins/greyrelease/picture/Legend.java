@@ -9,12 +9,12 @@ import static j2html.TagCreator.text;
 
 import j2html.tags.ContainerTag;
 
-/** What the areas of a chart mean; once in a page. */
+/** The legend of the charts, shown once per page. */
 public final class Legend {
 
     private Legend() {}
 
-    /** A key for each area and for the line of the pods that are wanted. */
+    /** Renders a key for each area and for the line of desired pods. */
     public static ContainerTag<?> keys() {
         return div().withClass("grey-legend")
                 .attr("role", "group")
@@ -26,7 +26,7 @@ public final class Legend {
                         area("old-starting", say("page.legend.old-starting", "old, not serving")))
                 .with(
                         key(Svg.line(0, 50, 100, 50, "desired"), say("page.legend.wanted", "wanted")),
-                        // picture.js puts it below: without the script it is not true
+                        // The hint applies only when scripts run, so it is hidden until picture.js places it below.
                         p(say(
                                         "page.point-at-a-chart-or",
                                         "Point at a chart, or go through it with the arrow keys, to read its numbers."))

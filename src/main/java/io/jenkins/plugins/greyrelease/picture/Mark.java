@@ -10,12 +10,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Something worth a line on the charts.
+ * An event that is drawn as a line on the charts.
  *
- * @param at since the drawing's zero
- * @param cluster where, or null for the whole fleet
- * @param kind what it was
- * @param text for people
+ * @param at the time since the start of the chart
+ * @param cluster the affected cluster, or null for the whole fleet
+ * @param text a human-readable description
  * @param coded the same text as a message; null if it has no code, as in the timelines of earlier versions
  */
 public record Mark(
@@ -47,31 +46,31 @@ public record Mark(
                 : Optional.of(coded.arg(0).text());
     }
 
-    /** What a mark speaks of. */
+    /** The types of marks. */
     public enum Kind {
-        /** A release begins, or goes on after its process died. */
+        /** A release starts, or resumes after its process died. */
         RELEASE(Message.of("page.mark.release", "Release")),
-        /** A batch begins. */
+        /** A batch starts. */
         BATCH(Message.of("page.mark.batch", "Batch")),
-        /** Somebody, or a rehearsal in their place, was asked or answered. */
+        /** An approval was requested, or was answered by a user or a rehearsal. */
         APPROVAL(Message.of("page.mark.approval", "Approval")),
-        /** A rehearsal broke something on purpose. */
+        /** A rehearsal injected a fault. */
         FAULT(Message.of("page.mark.fault", "Fault")),
-        /** The block of a batch ended well. */
+        /** The block of a batch succeeded. */
         CHECK(Message.of("page.mark.check", "Check passed")),
         /** The block of a batch, or its pods, failed. */
         CHECK_FAILED(Message.of("page.mark.check-failed", "Check failed")),
-        /** The release holds. */
+        /** The release is paused. */
         PAUSE(Message.of("page.mark.pause", "Paused")),
-        /** The release goes on. */
+        /** The release resumes. */
         RESUME(Message.of("page.mark.resume", "Resumed")),
-        /** The release begins to roll back. */
+        /** The release starts to roll back. */
         ROLLBACK(Message.of("page.mark.rollback", "Rollback")),
-        /** The canary's ReplicaSet goes to the stable Deployment. */
+        /** The canary's ReplicaSet is handed over to the stable Deployment. */
         HANDOVER(Message.of("page.mark.handover", "Hand-over")),
-        /** The autoscaler is held still. */
+        /** The autoscaler is frozen. */
         FREEZE(Message.of("page.mark.freeze", "Autoscaler frozen")),
-        /** The autoscaler works again. */
+        /** The autoscaler is restored. */
         THAW(Message.of("page.mark.thaw", "Autoscaler restored")),
         /** Anything else. */
         NOTE(Message.of("page.mark.note", "Note"));
@@ -82,16 +81,17 @@ public record Mark(
             this.title = title;
         }
 
-        /** The kind for people. */
+        /** The display name. */
         public String title() {
             return title.shown();
         }
     }
 
     /**
-     * An event of a release, if it is worth a mark: its first line, since a table that follows is for the log.
+     * Returns the mark for a release event, or empty if the event is not shown. Uses only the first line of the
+     * message, because a table after it is meant for the log.
      *
-     * @param at when, from the drawing's zero
+     * @param at the time since the start of the chart
      */
     public static Optional<Mark> of(ReleaseEvent event, Duration at) {
         Message line = event.message().map(text -> text.lines().findFirst().orElse(""));

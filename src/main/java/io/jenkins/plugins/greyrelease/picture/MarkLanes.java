@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The signs above a chart: batches in one lane, people and checks in the next, trouble in the third. */
+/** The three lanes of badges above a chart: batches, then approvals and checks, then problems. */
 public final class MarkLanes {
-    /** Signs closer than this (percent of the width) are drawn as one. */
+    /** Badges closer than this percentage of the width are merged. */
     private static final double TOO_CLOSE = 3;
-    /** Pixels of a sign with one letter, and of each more. */
+    /** The width in pixels of a badge with one character, and of each additional character. */
     private static final int WIDTH = 19;
 
     private static final int LETTER = 8;
@@ -27,7 +27,7 @@ public final class MarkLanes {
         this.marks = marks;
     }
 
-    /** How a mark looks: a class of the style sheet. */
+    /** Returns the CSS class for a kind of mark. */
     static String tone(Mark.Kind kind) {
         return switch (kind) {
             case RELEASE, BATCH -> "tone-batch";
@@ -38,7 +38,7 @@ public final class MarkLanes {
         };
     }
 
-    /** One or two characters; the words are in the title and in the list of events. */
+    /** Returns one or two characters. The full text is in the tooltip and in the list of events. */
     static String sign(Mark mark) {
         return switch (mark.kind()) {
             case BATCH -> mark.batch().orElse("B");
@@ -57,12 +57,12 @@ public final class MarkLanes {
         };
     }
 
-    /** The sign of a mark in a line of text. */
+    /** Renders the badge of a mark for use in a line of text. */
     public static ContainerTag<?> badge(Mark mark) {
         return span(sign(mark)).withClass("grey-sign " + tone(mark.kind()));
     }
 
-    /** One drawing a lane; lanes without signs are left out. */
+    /** Renders one SVG per lane. Empty lanes are omitted. */
     List<DomContent> lanes() {
         return List.of(0, 1, 2).stream()
                 .map(this::signs)
@@ -98,7 +98,10 @@ public final class MarkLanes {
         return groups.stream().map(this::sign).toList();
     }
 
-    /** Of several at one place the most troubling one shows, else what follows from the release's begin. */
+    /**
+     * Renders one badge for marks at the same position. It shows a failure if there is one, or else the first mark
+     * other than the start of the release.
+     */
     private DomContent sign(List<Mark> group) {
         Mark shown = group.stream()
                 .filter(mark -> tone(mark.kind()).equals("tone-bad"))

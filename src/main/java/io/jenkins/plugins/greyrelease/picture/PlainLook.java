@@ -4,9 +4,9 @@ import j2html.tags.ContainerTag;
 import java.util.Map;
 
 /**
- * How drawings look where a page's styles do not count: Jenkins serves files of builds so. These are attributes. A
- * Content-Security-Policy lets them pass, and each rule of a style sheet overrides them. The colours show on white and
- * on black.
+ * Fallback styling for charts whose style sheet is blocked, as it is when Jenkins serves build artifacts. It uses SVG
+ * presentation attributes, which a Content-Security-Policy allows and any style sheet rule overrides. The colours are
+ * visible on both white and black.
  */
 final class PlainLook {
     private static final String WORDS = "currentColor";
@@ -26,7 +26,7 @@ final class PlainLook {
 
     private PlainLook() {}
 
-    /** The shape of this class, with its look. */
+    /** Sets the CSS class of a shape and the fallback attributes for that class. */
     static ContainerTag<?> shape(ContainerTag<?> shape, String cls) {
         Map<String, String> look = cls.startsWith("mark ")
                 ? Map.of("stroke", tone(cls), "stroke-opacity", ".5")
@@ -37,19 +37,19 @@ final class PlainLook {
         return shape.attr("class", cls);
     }
 
-    /** A drawing of this height, as wide as the page; what reaches beyond it shows. */
+    /** Gives an SVG this height, the full page width and visible overflow. */
     static ContainerTag<?> strip(ContainerTag<?> drawing, int height) {
         return drawing.attr("width", "100%")
                 .attr("height", Integer.toString(height))
                 .attr("overflow", "visible");
     }
 
-    /** A drawing that has its place only beside another one, where styles put it. */
+    /** Hides an SVG that is only useful once the style sheet has positioned it next to another one. */
     static ContainerTag<?> hidden(ContainerTag<?> drawing) {
         return drawing.attr("width", "0").attr("height", "0");
     }
 
-    /** The colour of a sign and its line. */
+    /** The colour of a badge and its line. */
     static String tone(String cls) {
         return cls.endsWith("tone-bad") ? BAD : WORDS;
     }

@@ -4,16 +4,16 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 
 /**
- * How many pods of an app a cluster has, from this moment until the next sample.
+ * The pod counts of an app in one cluster, valid until the next sample.
  *
- * @param at since the drawing's zero
+ * @param at the time since the start of the chart
  * @param oldPods pods of the version before the release, ready or not
  * @param newPods pods of the version that is being released, ready or not
- * @param oldReady those of the old ones that serve
- * @param newReady those of the new ones that serve
- * @param desired how many the app's owner or autoscaler wants
- * @param routed the share of requests, 0 to 1, that routes send to the new version; null: each serving pod gets the
- *     same
+ * @param oldReady old pods that are serving
+ * @param newReady new pods that are serving
+ * @param desired the replica count set by the app's owner or autoscaler
+ * @param routed the share of requests, 0 to 1, that routes send to the new version; null if all serving pods get an
+ *     equal share
  */
 public record PodSample(
         Duration at,
@@ -26,22 +26,22 @@ public record PodSample(
         int desired,
         @JsonInclude(JsonInclude.Include.NON_NULL) Double routed) {
 
-    /** Pods that serve, of either version. */
+    /** The number of serving pods of both versions. */
     public int ready() {
         return oldReady + newReady;
     }
 
-    /** All pods. */
+    /** The total number of pods. */
     public int pods() {
         return oldPods + newPods;
     }
 
-    /** Whether the numbers are those of {@code other}, whenever that was. */
+    /** Whether {@code other} is equal to this sample apart from its time. */
     public boolean sameNumbersAs(PodSample other) {
         return other != null && equals(other.at(at));
     }
 
-    /** The same numbers for the app as a drawing calls it. */
+    /** Returns a copy with the app name replaced by a chart title. */
     public PodSample of(String title) {
         return new PodSample(at, cluster, title, oldPods, newPods, oldReady, newReady, desired, routed);
     }

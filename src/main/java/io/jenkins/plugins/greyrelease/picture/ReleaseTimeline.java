@@ -24,7 +24,7 @@ public record ReleaseTimeline(
         Instant start, Map<String, List<PodSample>> samples, List<Mark> marks, ReleaseStatus picture) {
     private static final int MOST_SAMPLES = 240;
     private static final int MOST_MARKS = 300;
-    /** If there are too many marks, this many of the first ones stay: they show how the release began. */
+    /** When marks are dropped, this many of the earliest are kept, because they show how the release started. */
     private static final int FIRST_MARKS = 60;
 
     public ReleaseTimeline {
@@ -53,7 +53,7 @@ public record ReleaseTimeline(
                 .orElse(Duration.ZERO);
     }
 
-    /** The samples of one cluster, in order; none if it was never read. */
+    /** The samples of one cluster, in order; empty if the cluster was never read. */
     public List<PodSample> samplesOf(String cluster) {
         return samples.getOrDefault(cluster, List.of());
     }
@@ -75,7 +75,8 @@ public record ReleaseTimeline(
     }
 
     /**
-     * The status to show. After a restart, until preflight has passed again, it has the clusters of the last status.
+     * Returns the status to show. After a restart, the clusters of the last status are used until preflight has passed
+     * again.
      */
     public ReleaseStatus complete(ReleaseStatus now) {
         return now.release().isEmpty()
@@ -123,7 +124,7 @@ public record ReleaseTimeline(
         return new ReleaseTimeline(start, more, marks, now);
     }
 
-    /** Adds a sample; of several at the same moment the last one stays. */
+    /** Appends a sample, replacing the last sample if that has the same time. */
     private static List<PodSample> added(List<PodSample> before, PodSample sample) {
         List<PodSample> all = new ArrayList<>(before);
         if (!all.isEmpty() && all.get(all.size() - 1).at().equals(sample.at())) {
@@ -135,7 +136,10 @@ public record ReleaseTimeline(
         return List.copyOf(all);
     }
 
-    /** Removes every second of the older samples; in the chart, the ones before them last a little longer. */
+    /**
+     * Removes every second sample from the older part of the list. In the chart, the preceding samples extend over the
+     * gaps.
+     */
     private static void thin(List<PodSample> all) {
         for (int i = 1; i <= MOST_SAMPLES / 3; i++) {
             all.remove(i);

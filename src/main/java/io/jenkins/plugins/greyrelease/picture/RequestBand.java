@@ -10,25 +10,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Which version requests go to, over time, below the pods: where routes have weights the two differ. */
+/**
+ * A band below the pod chart that shows each version's share of requests over time. With weighted routes, that share
+ * differs from the share of pods.
+ */
 final class RequestBand {
     private final TimeAxis axis;
     private final Duration end;
     private final List<PodSample> samples;
 
-    /** @param samples of one app in one cluster, in order */
+    /** @param samples the samples of one app in one cluster, in order */
     RequestBand(TimeAxis axis, Duration end, List<PodSample> samples) {
         this.axis = axis;
         this.end = end;
         this.samples = samples;
     }
 
-    /** Whether routes ever sent requests to another version than the pods would have got them. */
+    /** Whether routes, instead of pod counts, ever determined the split of requests. */
     static boolean isNeeded(List<PodSample> samples) {
         return samples.stream().anyMatch(sample -> sample.routed() != null);
     }
 
-    /** {@code 0.5 %}. */
+    /** Formats the new version's share of requests, such as {@code 0.5 %}. */
     static String percent(PodSample sample) {
         return String.format(Locale.ROOT, "%.1f", 100 * sample.newShare()).replace(".0", "") + " %";
     }

@@ -15,7 +15,7 @@ import j2html.tags.ContainerTag;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The numbers of a chart, for those who cannot or do not want to look at it; the page's script reads them too. */
+/** The data of a chart as an accessible table. The page's script also reads the data from this table. */
 final class SampleTable {
 
     private SampleTable() {}

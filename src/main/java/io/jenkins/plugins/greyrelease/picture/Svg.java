@@ -7,13 +7,13 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 
 /**
- * Shapes whose places are percentages, so that a chart fills any width without its strokes, patterns and letters being
- * stretched. Places are attributes and never styles: a strict Content-Security-Policy lets them pass.
+ * SVG shapes with coordinates in percent, so that a chart fills any width without stretching its strokes, patterns and
+ * text. Coordinates are attributes, never styles, because a strict Content-Security-Policy allows attributes.
  */
 public final class Svg {
     private Svg() {}
 
-    /** {@code 12.34%}. */
+    /** Formats a percentage, such as {@code 12.34%}. */
     public static String percent(double value) {
         return BigDecimal.valueOf(value)
                         .setScale(2, RoundingMode.HALF_UP)
@@ -21,7 +21,7 @@ public final class Svg {
                         .toPlainString() + "%";
     }
 
-    /** A rectangle; places and sizes in percent of the drawing. */
+    /** A rectangle with its position and size in percent of the SVG. */
     public static ContainerTag<?> rect(double x, double y, double width, double height, String cls) {
         ContainerTag<?> rect = tag("rect")
                 .attr("x", percent(x))
@@ -31,7 +31,7 @@ public final class Svg {
         return PlainLook.shape(rect, cls);
     }
 
-    /** A line; places in percent of the drawing. */
+    /** A line with its coordinates in percent of the SVG. */
     static ContainerTag<?> line(double x1, double y1, double x2, double y2, String cls) {
         ContainerTag<?> line = tag("line")
                 .attr("x1", percent(x1))
@@ -41,13 +41,13 @@ public final class Svg {
         return PlainLook.shape(line, cls);
     }
 
-    /** Words; the place in percent of the drawing, the class says which end of the words it is. */
+    /** A label with its position in percent of the SVG. The CSS class sets the text anchor. */
     static ContainerTag<?> text(double x, double y, String words, String cls) {
         return PlainLook.shape(tag("text").attr("x", percent(x)).attr("y", percent(y)), cls)
                 .withText(words);
     }
 
-    /** Patterns that tell the areas apart without colour; once in a page. */
+    /** Fill patterns that distinguish the areas without colour. Include them once per page. */
     public static ContainerTag<?> patterns() {
         return tag("svg")
                 .attr("width", "0")

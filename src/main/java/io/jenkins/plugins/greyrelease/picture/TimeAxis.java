@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Where a moment is drawn, in percent of the width. Long stretches in which nothing happens (an approval over night)
- * are drawn short, so that the rest can be seen; {@link #breaks} says where.
+ * Maps times to x positions in percent of the width. Long idle periods, such as an overnight approval, are compressed
+ * so that the rest stays readable. {@link #breaks} returns those periods.
  */
 public final class TimeAxis {
     private static final long[] NICE_SECONDS = {
@@ -19,7 +19,7 @@ public final class TimeAxis {
     private static final double MIN_TICK_DISTANCE = 14;
 
     private final List<Segment> segments = new ArrayList<>();
-    /** Where each segment ends. */
+    /** The end time of each segment. */
     private final long[] ends;
 
     private final double shownMillis;
@@ -42,10 +42,10 @@ public final class TimeAxis {
     }
 
     /**
-     * The axis of a time in which something happened now and then.
+     * Creates the axis for a period with occasional events.
      *
-     * @param whole how long it was, from zero
-     * @param happenings when something happened, in any order; what lies outside is left out
+     * @param whole the length of the period, which starts at zero
+     * @param happenings the times of the events, in any order; times outside the period are ignored
      */
     public static TimeAxis of(Duration whole, Collection<Duration> happenings) {
         TreeSet<Long> moments = new TreeSet<>();
@@ -62,8 +62,9 @@ public final class TimeAxis {
     }
 
     /**
-     * How long a stretch is drawn at most, in milliseconds: those drawn short shall not take more of the width than all
-     * the others. Worked example: stretches of 5, 11, 2 and 21600 s are drawn as 5, 11, 2 and 18 s.
+     * Returns the maximum displayed length of a period, in milliseconds. The compressed periods must not take more
+     * width than all the others together. Worked example: periods of 5, 11, 2 and 21600 s are drawn as 5, 11, 2 and 18
+     * s.
      */
     private static long cap(TreeSet<Long> moments, long length) {
         long usual = Math.max(60_000, length / 12);
@@ -84,7 +85,7 @@ public final class TimeAxis {
         return tooLong == 0 ? usual : Math.min(usual, Math.max(Math.max(1000, longestOther), others / tooLong));
     }
 
-    /** Percent of the width, 0 to 100; moments outside are drawn at the edge. */
+    /** Returns the position from 0 to 100 percent of the width. Times outside the axis are clamped. */
     public double percent(Duration at) {
         long moment = Math.max(0, Math.min(lengthMillis, at.toMillis()));
         int found = Arrays.binarySearch(ends, moment);
@@ -93,7 +94,7 @@ public final class TimeAxis {
         return (segment.shownFrom + part * segment.width) * 100 / shownMillis;
     }
 
-    /** Stretches that are drawn shorter than they are. */
+    /** Returns the compressed periods. */
     List<Break> breaks() {
         return segments.stream()
                 .filter(segment -> segment.width < segment.to - segment.from)
@@ -104,7 +105,7 @@ public final class TimeAxis {
                 .toList();
     }
 
-    /** Moments to write below the axis, far enough apart to be read on a phone. */
+    /** Returns the axis labels, spaced far enough apart to be readable on a phone. */
     List<Tick> ticks() {
         long step = 1000 * nice(shownMillis / 6000);
         List<Tick> ticks = new ArrayList<>();
@@ -135,7 +136,7 @@ public final class TimeAxis {
 
     private record Segment(long from, long to, double shownFrom, double width) {}
 
-    /** A stretch drawn short: where, how wide (percent), how long it really is. */
+    /** A compressed period: its position and width in percent, and its real duration. */
     record Break(double from, double width, String length) {}
 
     /** A label below the axis. */

@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Records a release over time for charts. An archive keeps that on disk, so that a chart continues after a restart.
- * Thread-safe.
+ * Records the timeline of a release for the charts. An archive stores the timeline on disk, so that a chart continues
+ * after a restart. Thread-safe.
  */
 public final class TimelineRecorder {
-    /** Changes come in groups; one record for each group is enough. */
+    /** Changes arrive in bursts, and one sample per burst is enough. */
     private static final Duration BUNCH = Duration.ofMillis(500);
-    /** How old the file may be: a crash loses only this part of a chart. */
+    /** The maximum delay before a change is saved. A crash loses at most this much of a chart. */
     private static final Duration UNSAVED = Duration.ofSeconds(5);
 
     private final Scheduler scheduler;
@@ -37,13 +37,13 @@ public final class TimelineRecorder {
         void write(ReleaseTimeline recording);
     }
 
-    /** Reads nothing yet. */
+    /** Does not read the archive until the timeline is first used. */
     public TimelineRecorder(Scheduler scheduler, Archive archive) {
         this.scheduler = scheduler;
         this.archive = archive;
     }
 
-    /** Begins a timeline that is not stored, with this zero. */
+    /** Creates a recorder for an in-memory timeline with this start time. */
     public TimelineRecorder(Scheduler scheduler, Instant start) {
         this(scheduler, new Archive() {
             @Override
@@ -53,7 +53,7 @@ public final class TimelineRecorder {
 
             @Override
             public void write(ReleaseTimeline recording) {
-                // whoever wants it asks for the recording
+                // Nothing is stored; callers read the timeline from the recorder.
             }
         });
     }
@@ -66,7 +66,7 @@ public final class TimelineRecorder {
         }
     }
 
-    /** The present time in the chart. */
+    /** The current time, relative to the start of the chart. */
     public Duration now() {
         return recording().at(scheduler.now());
     }
@@ -124,7 +124,7 @@ public final class TimelineRecorder {
             return;
         }
         ReleaseStatus picture = watched.picture();
-        // pods are counted only after preflight has passed
+        // Pods are counted only after preflight has passed.
         boolean counted = !picture.release().isEmpty();
         change(now -> counted ? now.with(picture, now.at(scheduler.now())) : now.with(picture));
     }

@@ -1,2 +1,2 @@
-/** How a release is drawn: pods over time, as HTML and SVG that need no inline style or script. */
+/** Charts of a release's pods over time, rendered as HTML and SVG that need no inline styles or scripts. */
 package io.jenkins.plugins.greyrelease.picture;

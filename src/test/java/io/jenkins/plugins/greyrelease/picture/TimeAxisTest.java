@@ -13,7 +13,7 @@ class TimeAxisTest {
         return Duration.ofSeconds(seconds);
     }
 
-    /** An axis of so many seconds, in which something happened at these. */
+    /** Creates an axis of the given length with events at the given times, all in seconds. */
     private static TimeAxis axis(long length, int... happenings) {
         return TimeAxis.of(
                 s(length), IntStream.of(happenings).mapToObj(TimeAxisTest::s).toList());
