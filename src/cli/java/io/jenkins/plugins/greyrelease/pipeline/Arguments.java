@@ -21,18 +21,19 @@ import java.util.function.Function;
 /**
  * The arguments of one call, checked against the step's spec.
  *
- * @param named by parameter name
+ * @param named the values by parameter name
  * @param body the trailing block, or null
- * @param unknown names of those that the step does not have, and that were left out
+ * @param unknown the names of arguments that were dropped because the step has no such parameter
  */
 record Arguments(Map<String, Object> named, StepBody body, List<String> unknown) {
 
     /**
-     * Reads what Groovy handed over: an optional map of named arguments or a single value, and an optional block.
+     * Parses the arguments that Groovy passed: an optional map of named arguments or a single value, and an optional
+     * block.
      *
-     * @param lenient whether arguments that the step does not have are left out, and no mistake
-     * @param bodies turns a closure into a block
-     * @throws CallMistake.BadArguments listing everything that is wrong
+     * @param lenient whether unknown arguments are dropped instead of rejected
+     * @param bodies converts a closure to a block
+     * @throws CallMistake.BadArguments listing all problems
      */
     static Arguments read(CallSpec spec, Object[] given, boolean lenient, Function<Closure<?>, StepBody> bodies) {
         List<String> problems = new ArrayList<>();
@@ -54,9 +55,10 @@ record Arguments(Map<String, Object> named, StepBody body, List<String> unknown)
     }
 
     /**
-     * Rejects what Jenkins cannot pass to this plugin's steps: it casts the keys of maps to strings, except in lists.
+     * Rejects arguments that Jenkins cannot pass to this plugin's steps. Jenkins casts map keys to strings, except for
+     * maps inside lists.
      *
-     * @throws CallMistake.BadArguments for the first key that is not text
+     * @throws CallMistake.BadArguments for the first key that is not a string
      */
     static void requireTextKeys(CallSpec spec, Object[] given) {
         for (Object argument : given) {
@@ -106,7 +108,10 @@ record Arguments(Map<String, Object> named, StepBody body, List<String> unknown)
         return named;
     }
 
-    /** A description, or a map where the step wants one; the arguments of a step that takes any are their names. */
+    /**
+     * Whether the map is the value of the step's sole parameter instead of named arguments. For a step that accepts any
+     * parameters, only a symbol description is a sole value.
+     */
     private static boolean isSoleValue(CallSpec spec, Map<?, ?> map) {
         boolean takesMap = spec.sole()
                 .map(p -> spec.params().get(p).type())
@@ -157,7 +162,7 @@ record Arguments(Map<String, Object> named, StepBody body, List<String> unknown)
         return param.type() == Type.BOOLEAN && value instanceof String word ? Boolean.valueOf(word) : value;
     }
 
-    /** What nobody knows, because another plugin's step returns it, is of the type that is wanted. */
+    /** Converts an unknown value, which a step of another plugin returned, to the expected type. */
     private static Object assumed(Type wanted, Object value) {
         if (wanted == Type.STRING && value instanceof Map<?, ?> description && description.containsKey(Symbols.KIND)) {
             return String.valueOf(description.get(Symbols.KIND));

@@ -16,8 +16,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Which values of a run rest on answers that nobody gave. A value is known by its identity, so each gets an object of
- * its own; what a script makes of it is followed as {@link PipelineInvoker} sees it.
+ * Tracks which values of a run derive from assumed step results. Values are tracked by identity, so each one gets its
+ * own object. {@link PipelineInvoker} propagates the tracking to the values that a script computes from them.
  */
 final class AssumedAnswers implements AssumedValues {
     private final Map<Object, Assumption> origins = new IdentityHashMap<>();
@@ -27,9 +27,9 @@ final class AssumedAnswers implements AssumedValues {
     private final BiConsumer<Assumption, String> compared;
 
     /**
-     * @param contrary answers that are not what is usually assumed, as {@code PipelineOptions} has them
-     * @param decided hears of each answer that decides something, once
-     * @param compared hears of texts that an answer is compared with
+     * @param contrary the answers that override the default assumption; see {@code PipelineOptions}
+     * @param decided called once for each answer that affects control flow
+     * @param compared called with each string that an answer is compared with
      */
     AssumedAnswers(
             Map<String, String> contrary, Consumer<Assumption> decided, BiConsumer<Assumption, String> compared) {
@@ -38,7 +38,7 @@ final class AssumedAnswers implements AssumedValues {
         this.compared = compared;
     }
 
-    /** The same value, known to rest on an answer; a yes or no decides something as it is. */
+    /** Marks a value as derived from an assumed answer. A boolean counts as a decision immediately. */
     Object from(Assumption origin, Object value) {
         if (value instanceof Boolean yes) {
             return decides(origin, yes);
@@ -65,7 +65,7 @@ final class AssumedAnswers implements AssumedValues {
         return origin(value).map(origin -> decides(origin, holds)).orElse(holds);
     }
 
-    /** Others may have the same object for the same text or number. */
+    /** Copies a string or integer, because interned instances are shared with unrelated values. */
     @SuppressWarnings({"removal", "deprecation"})
     @SuppressFBWarnings(
             value = {"DM_NUMBER_CTOR", "DM_STRING_CTOR"},
@@ -77,7 +77,7 @@ final class AssumedAnswers implements AssumedValues {
         return value instanceof Integer number ? new Integer(number) : value;
     }
 
-    /** The answer that a value rests on. */
+    /** Returns the assumed answer that a value derives from. */
     Optional<Assumption> origin(Object value) {
         if (value instanceof GString text) {
             return origin(Arrays.asList(text.getValues()));
@@ -88,14 +88,14 @@ final class AssumedAnswers implements AssumedValues {
         return Optional.ofNullable(origins.get(value));
     }
 
-    /** The answer that a call with such a receiver and arguments rests on. */
+    /** Returns the assumed answer that the receiver or an argument of a call derives from. */
     Optional<Assumption> origin(Object receiver, Object[] arguments) {
         return origin(receiver).or(() -> Arrays.stream(arguments)
                 .flatMap(argument -> origin(argument).stream())
                 .findFirst());
     }
 
-    /** The answer decides where the run goes: as it is, or the other way if it is contrary to what is assumed. */
+    /** Records that the answer affects control flow. Returns the condition, negated if the answer is overridden. */
     boolean decides(Assumption answer, boolean yes) {
         if (decisive.add(answer)) {
             decided.accept(answer);
@@ -103,7 +103,10 @@ final class AssumedAnswers implements AssumedValues {
         return contrary.containsKey(answer.key()) != yes;
     }
 
-    /** Whether an answer equals a text: as it does, or as the text that it is said to be. */
+    /**
+     * Whether an answer equals a string. If the answer is overridden with a specific string, that string is compared
+     * instead.
+     */
     boolean equal(Assumption answer, Object text, boolean equal) {
         String known = contrary.getOrDefault(answer.key(), "");
         if (known.isEmpty()) {
@@ -116,12 +119,12 @@ final class AssumedAnswers implements AssumedValues {
         return known.equals(String.valueOf(text));
     }
 
-    /** Whether an answer is not what is usually assumed. */
+    /** Whether the default assumption for this answer is overridden. */
     boolean isContrary(Assumption answer) {
         return contrary.containsKey(answer.key());
     }
 
-    /** What stands for a part of an answer that the assumed answer does not have, such as its second line. */
+    /** Returns a placeholder for a part that the assumed answer lacks, such as its second line. */
     Object part(Assumption origin, Object of, String name) {
         return from(origin, AssumedValue.of(of instanceof AssumedValue ? of + "." + name : "assumed"));
     }

@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Names that no script declares: variables that the job, Jenkins' own configuration or an agent sets, and global
- * objects of plugins and shared libraries. Those that a script declares somewhere else are missing here as they are in
- * Jenkins.
+ * Resolves names that no script declares: variables set by the job, the Jenkins configuration or an agent, and global
+ * objects of plugins and shared libraries. A name that a script declares in another scope remains undefined, as it does
+ * in Jenkins.
  */
 final class AssumedNames {
     private static final String BRANCH = "BRANCH_NAME";
@@ -33,12 +33,15 @@ final class AssumedNames {
         this.engine = engine;
     }
 
-    /** Scripts have something of their own by these names. */
+    /** Registers names that the scripts declare themselves. */
     void declare(Set<String> names) {
         declared.addAll(names);
     }
 
-    /** A value for such a name, unless a step is called so; the first time, the run's listener is told. */
+    /**
+     * Returns an assumed value for an undeclared name, unless a step has that name. The first use is reported to the
+     * run's listener.
+     */
     Optional<Object> value(String name) {
         boolean step = engine.steps().find(name).isPresent();
         return declared.contains(name) || step || meant(name).isPresent()
@@ -46,7 +49,9 @@ final class AssumedNames {
                 : Optional.of(values.computeIfAbsent(name, this::assume));
     }
 
-    /** The known name that somebody nearly wrote; {@code TAG} and {@code tag} are two names. */
+    /**
+     * Returns the known name that this name probably misspells. {@code TAG} and {@code tag} count as different names.
+     */
     Optional<String> meant(String name) {
         List<String> known = new ArrayList<>(engine.env().keySet());
         known.addAll(declared);
@@ -54,11 +59,11 @@ final class AssumedNames {
         return ProcessNames.misspelled(name, known);
     }
 
-    /** Whether that is no step of another plugin, but nearly the name of a known one or of a method. */
+    /** Whether the name probably misspells a known step or method, instead of naming a step of another plugin. */
     boolean isMisspelledStep(String name) {
         List<String> known = new ArrayList<>(engine.steps().names());
         known.addAll(declared);
-        // ${x} without quotes calls $
+        // Outside quotes, ${x} calls a method named $.
         return name.equals("$") || StepTypos.meant(name, known).isPresent();
     }
 
@@ -67,8 +72,8 @@ final class AssumedNames {
     }
 
     /**
-     * The value of a variable or parameter that nobody has set: none, as in Jenkins, unless the pipeline fails for
-     * that.
+     * Returns the value of an unset variable or parameter. This is null, as in Jenkins, unless null would make the
+     * pipeline fail.
      *
      * @param object {@code env} or {@code params}
      */
@@ -84,21 +89,21 @@ final class AssumedNames {
         return engine.assumedAnswers().from(value, name);
     }
 
-    /** A call describes something of another plugin, such as a parameter or a trigger; each kind is told once. */
+    /** Reports a symbol of another plugin, such as a parameter type or a trigger. Each symbol is reported once. */
     void describe(String kind) {
         if (described.add(kind)) {
             engine.assumed("description", kind, "assumed: " + kind + " is known to a plugin of Jenkins");
         }
     }
 
-    /** An object whose methods are steps that nobody knows. */
+    /** Returns an object whose methods are treated as unknown steps. */
     Object object(String name) {
         return new Global(engine, name);
     }
 
     private Object assume(String name) {
         if (name.equals(BRANCH)) {
-            // such a pipeline is for a job of many branches; its conditions then see the same one
+            // The variable implies a multibranch job. Store it so that conditions see the same branch.
             engine.build().variables().put(name, MAIN);
             String words = "assumed: BRANCH_NAME is '" + MAIN + "'; 'environment' in rehearsal.yaml says otherwise";
             return engine.assumedAnswers().from(engine.assumed("variable", name, words), MAIN);
@@ -111,7 +116,7 @@ final class AssumedNames {
         return engine.assumedAnswers().from(origin, new Global(engine, name));
     }
 
-    /** As a variable it is text; what is called on it may be a step of a plugin or a library. */
+    /** Acts as a string when used as a variable. A method call on it may be a step of a plugin or library. */
     @SuppressFBWarnings(value = "EQ_DOESNT_OVERRIDE_EQUALS", justification = "The superclass compares the same name")
     private static final class Global extends AssumedValue {
         private final PipelineEngine engine;

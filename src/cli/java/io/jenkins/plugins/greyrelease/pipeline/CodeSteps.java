@@ -12,7 +12,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
 import java.util.Map;
 import java.util.Optional;
 
-/** Steps that bring more code: {@code load} and {@code library}. */
+/** The steps that load more code: {@code load} and {@code library}. */
 final class CodeSteps {
 
     private CodeSteps() {}
@@ -21,7 +21,7 @@ final class CodeSteps {
         return steps.with(new Load(engine), new Library(engine), new LibraryResource(engine));
     }
 
-    /** {@code load 'file.groovy'}: runs it and returns what it returns. */
+    /** {@code load 'file.groovy'}: runs the file and returns its result. */
     private record Load(PipelineEngine engine) implements StepHandler {
 
         @Override
@@ -56,7 +56,7 @@ final class CodeSteps {
         }
     }
 
-    /** {@code library 'name@version'}: the version is up to the folder. */
+    /** {@code library 'name@version'}: ignores the version and uses the contents of the local directory. */
     private record Library(PipelineEngine engine) implements StepHandler {
 
         @Override
@@ -81,7 +81,7 @@ final class CodeSteps {
         }
     }
 
-    /** {@code libraryResource 'path'}: a text of a shared library. */
+    /** {@code libraryResource 'path'}: reads a text file from a shared library. */
     private record LibraryResource(PipelineEngine engine) implements StepHandler {
 
         @Override

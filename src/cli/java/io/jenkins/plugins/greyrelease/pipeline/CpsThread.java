@@ -19,8 +19,8 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
 /**
- * One line of execution: the script itself or one run of a block. It runs until a step is called, gives the
- * scheduler its turn, and goes on with the step's outcome. No JVM thread belongs to it.
+ * One logical thread of execution: the script itself or one run of a block. It runs until it calls a step, yields to
+ * the scheduler, and resumes with the step's outcome. It has no JVM thread of its own.
  */
 final class CpsThread implements BodyRun {
 
@@ -39,8 +39,8 @@ final class CpsThread implements BodyRun {
     private boolean stepFailed;
 
     /**
-     * @param parent the step whose block this runs; none for the script itself
-     * @param item the listener's id of this run, if it is shown by itself
+     * @param parent the step whose block this thread runs; empty for the script itself
+     * @param item the id under which the listener shows this block, if it is shown separately
      */
     CpsThread(
             PipelineEngine engine,
@@ -67,7 +67,10 @@ final class CpsThread implements BodyRun {
         return item;
     }
 
-    /** Begins with code that either throws a CPS invocation, as transformed code does, or is done when it returns. */
+    /**
+     * Starts the thread. The code either throws a CPS invocation, as transformed code does, or is finished when it
+     * returns.
+     */
     void start(Callable<Object> code) {
         engine.scheduler().execute(() -> {
             if (over) {
@@ -90,7 +93,7 @@ final class CpsThread implements BodyRun {
         });
     }
 
-    /** Goes on after a step, in an event of its own. */
+    /** Resumes after a step, in a separate scheduler task. */
     void resume(Outcome outcome) {
         step = null;
         stepFailed |= outcome.isFailure();
@@ -121,7 +124,7 @@ final class CpsThread implements BodyRun {
         return engine.places().innermost(program.getStackTrace()).orElse(engine.top());
     }
 
-    /** Gives an exception that was made by Java code the place in the script where it surfaces. */
+    /** Gives an exception from Java code the stack trace of the script position where it surfaces. */
     void locate(Throwable failure) {
         boolean located = engine.places().of(failure).isPresent();
         if (!located && program != null) {
@@ -129,7 +132,7 @@ final class CpsThread implements BodyRun {
         }
     }
 
-    /** The worst that steps have said of the innermost stage around this. */
+    /** The worst result that steps have set on the innermost enclosing stage. */
     BuildResult stageWarning() {
         return parent.flatMap(StepRun::stage).map(StepRun::warning).orElse(BuildResult.SUCCESS);
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The global {@code currentBuild}. Public methods are what Jenkinsfiles can use. */
+/** The global {@code currentBuild}. Jenkinsfiles can use its public methods. */
 public final class CurrentBuild {
 
     private static final AssumedValue USER = AssumedValue.of(
@@ -34,7 +34,7 @@ public final class CurrentBuild {
         return build().result().map(BuildResult::name).orElse(null);
     }
 
-    /** Makes the result worse; never better. A word that Jenkins does not know is a failure, as there. */
+    /** Sets the result, which can only get worse. As in Jenkins, an unknown name means FAILURE. */
     public void setResult(String name) {
         if (name != null) {
             BuildResult result = BuildResult.fromString(name);
@@ -60,12 +60,10 @@ public final class CurrentBuild {
         return BuildResult.valueOf(getCurrentResult()).compareTo(BuildResult.fromString(other)) >= 0;
     }
 
-    /** What the build page says. */
     public String getDescription() {
         return build().description();
     }
 
-    /** Sets what the build page says. */
     public void setDescription(String text) {
         build().describe(text);
     }
@@ -75,37 +73,35 @@ public final class CurrentBuild {
         return build().displayName() == null ? "#1" : build().displayName();
     }
 
-    /** Sets the build's name. */
     public void setDisplayName(String name) {
         build().rename(name);
     }
 
-    /** Always the first build. */
+    /** Always 1. */
     public int getNumber() {
         return 1;
     }
 
-    /** As text. */
+    /** The build number as a string. */
     public String getId() {
         return "1";
     }
 
-    /** Job and build. */
+    /** The job name followed by the build name. */
     public String getFullDisplayName() {
         return getProjectName() + " " + getDisplayName();
     }
 
-    /** The job's name. */
     public String getProjectName() {
         return build().variables().get("JOB_NAME");
     }
 
-    /** As {@link #getProjectName()}: there are no folders. */
+    /** Same as {@link #getProjectName()}, because there are no folders. */
     public String getFullProjectName() {
         return getProjectName();
     }
 
-    /** An address that leads nowhere. */
+    /** A placeholder URL that does not resolve. */
     public String getAbsoluteUrl() {
         return build().variables().get("BUILD_URL");
     }
@@ -115,37 +111,37 @@ public final class CurrentBuild {
         return engine.scheduler().elapsed().minus(started).toMillis();
     }
 
-    /** {@link #getDuration()} for people. */
+    /** {@link #getDuration()} in human-readable form. */
     public String getDurationString() {
         return Duration.ofMillis(getDuration()) + " and counting";
     }
 
-    /** The virtual moment of the start, in milliseconds since 1970. */
+    /** The virtual start time, in milliseconds since the epoch. */
     public long getStartTimeInMillis() {
         return startMillis;
     }
 
-    /** As {@link #getStartTimeInMillis()}: nothing waits in a queue. */
+    /** Same as {@link #getStartTimeInMillis()}, because there is no build queue. */
     public long getTimeInMillis() {
         return startMillis;
     }
 
-    /** A rehearsal knows no changes. */
+    /** Always empty, because a rehearsal has no SCM changes. */
     public List<Object> getChangeSets() {
         return List.of();
     }
 
-    /** Started by somebody. */
+    /** Returns a single user cause. */
     public List<AssumedValue> getBuildCauses() {
         return List.of(USER);
     }
 
-    /** As {@link #getBuildCauses()} for causes of that type: only a person has started it. */
+    /** Returns the causes of the given type. Only {@code UserIdCause} matches. */
     public List<AssumedValue> getBuildCauses(Object type) {
         return String.valueOf(type).contains("UserIdCause") ? getBuildCauses() : List.of();
     }
 
-    /** Nothing has started it but a person. */
+    /** Always empty, because a user started the build. */
     public List<Object> getUpstreamBuilds() {
         return List.of();
     }
@@ -155,17 +151,17 @@ public final class CurrentBuild {
         return Map.copyOf(build().variables());
     }
 
-    /** A build is kept or not: it makes no difference here. */
+    /** Has no effect. */
     public void setKeepLog(boolean keep) {
-        // as above
+        // Builds are not stored.
     }
 
-    /** Jenkins' own object of the build, of which nobody knows anything here. */
+    /** A placeholder for Jenkins' internal build object. */
     public AssumedValue getRawBuild() {
         return AssumedValue.of("rawBuild", Map.of("number", getNumber(), "url", "job/" + getProjectName() + "/1/"));
     }
 
-    /** The build before: its {@code result} only; null if there is none. */
+    /** The previous build, of which only the {@code result} is known; null if there is none. */
     public AssumedValue getPreviousBuild() {
         Optional<BuildResult> before = build().previous();
         return before.map(r -> AssumedValue.of(
@@ -173,32 +169,32 @@ public final class CurrentBuild {
                 .orElse(null);
     }
 
-    /** As {@link #getPreviousBuild()}: that build has ended. */
+    /** Same as {@link #getPreviousBuild()}, because the previous build has always completed. */
     public AssumedValue getPreviousCompletedBuild() {
         return getPreviousBuild();
     }
 
-    /** As above. */
+    /** Same as {@link #getPreviousBuild()}. */
     public AssumedValue getPreviousBuiltBuild() {
         return getPreviousBuild();
     }
 
-    /** The build before if it went well. */
+    /** The previous build if it succeeded, otherwise null. */
     public AssumedValue getPreviousSuccessfulBuild() {
         return build().previous().filter(BuildResult.SUCCESS::equals).isPresent() ? getPreviousBuild() : null;
     }
 
-    /** The build before if it failed. */
+    /** The previous build if it failed, otherwise null. */
     public AssumedValue getPreviousFailedBuild() {
         return build().previous().filter(BuildResult.FAILURE::equals).isPresent() ? getPreviousBuild() : null;
     }
 
-    /** None runs beside this one. */
+    /** Always null, because no other build runs concurrently. */
     public AssumedValue getPreviousBuildInProgress() {
         return null;
     }
 
-    /** None follows. */
+    /** Always null, because there is no later build. */
     public AssumedValue getNextBuild() {
         return null;
     }

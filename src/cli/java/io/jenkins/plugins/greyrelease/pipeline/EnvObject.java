@@ -12,7 +12,7 @@ final class EnvObject extends GroovyObjectSupport {
         this.engine = engine;
     }
 
-    /** All variables that hold where the script is. */
+    /** All variables in scope at the script's current position. */
     public Map<String, String> getEnvironment() {
         return engine.env();
     }

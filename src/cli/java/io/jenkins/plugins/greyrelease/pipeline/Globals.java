@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The variables of a script: its own, then what Jenkins offers everywhere. */
+/** The binding of a script: its own variables, followed by the globals that Jenkins provides. */
 final class Globals extends Binding {
 
     private final PipelineEngine engine;
@@ -22,7 +22,7 @@ final class Globals extends Binding {
         setVariable("scm", scm(engine.build().variables()));
     }
 
-    /** The job's own source, as far as scripts read it: its address and branch. */
+    /** The global {@code scm}, limited to what scripts usually read: the URL and the branch. */
     private static Map<String, Object> scm(Map<String, String> variables) {
         String branch = variables.getOrDefault("BRANCH_NAME", "main");
         return Map.of(
@@ -34,7 +34,7 @@ final class Globals extends Binding {
                 List.of(Map.of("name", "*/" + branch)));
     }
 
-    /** Where the job's own source is, if {@code environment} of rehearsal.yaml says nothing else. */
+    /** The URL of the job's repository. {@code environment} in rehearsal.yaml can override it. */
     static String address(Map<String, String> variables) {
         return variables.getOrDefault(
                 "GIT_URL", "https://git.invalid/" + variables.getOrDefault("JOB_BASE_NAME", "repository") + ".git");
@@ -45,8 +45,8 @@ final class Globals extends Binding {
     }
 
     /**
-     * What Jenkins sets for every build; nothing that could be reached over a network, and nothing made up where the
-     * build is real.
+     * The variables that Jenkins sets for every build. The URLs deliberately do not resolve. A real run gets no fake
+     * values.
      */
     static Map<String, String> variables(String name, PipelineBuild build) {
         String job = name.replaceAll(".*[/\\\\]", "").replaceAll("\\.Jenkinsfile$", "");

@@ -10,14 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Groovy values as steps see them. */
+/** Converts Groovy values for steps and for messages. */
 final class GroovyValues {
 
     private static final int LONGEST = 60;
 
     private GroovyValues() {}
 
-    /** GStrings become strings, closures blocks, collections copies of themselves; the rest stays. */
+    /**
+     * Converts GStrings to strings and closures to blocks, and copies collections. Other values are returned unchanged.
+     */
     static Object plain(Object value, Function<Closure<?>, StepBody> bodies) {
         if (value instanceof GString) {
             return value.toString();
@@ -38,21 +40,21 @@ final class GroovyValues {
         return value instanceof Object[] array ? plain(List.of(array), bodies) : value;
     }
 
-    /** A value for a message: short, text in quotes. */
+    /** Formats a value for a message: shortened, and quoted if it is a string. */
     static String shown(Object value) {
         String text = value instanceof StepBody ? "a block" : String.valueOf(value);
         String oneLine = oneLine(text);
         return value instanceof String ? "'" + oneLine + "'" : oneLine;
     }
 
-    /** The first line, cut. */
+    /** Returns the first line, truncated. */
     static String oneLine(String text) {
         String line = text.strip().lines().findFirst().orElse("");
         boolean cut = line.length() > LONGEST || !line.equals(text.strip());
         return cut ? line.substring(0, Math.min(line.length(), LONGEST)) + "…" : line;
     }
 
-    /** What a type is called in a message. */
+    /** The name of a type in messages. */
     static String article(Type type) {
         return switch (type) {
             case STRING -> "a string";

@@ -4,16 +4,16 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.Position;
 import io.jenkins.plugins.greyrelease.pipeline.spi.UsageError;
 import java.time.Duration;
 
-/** Ends a run that calls steps for ever without letting time pass. */
+/** Stops a run that calls steps endlessly without advancing virtual time. */
 final class InstantGuard {
 
-    /** More steps than a sane run has at one virtual moment. */
+    /** More steps than any reasonable run executes at one virtual instant. */
     static final int MOST = 20_000;
 
     private Duration moment = Duration.ZERO;
     private int steps;
 
-    /** Counts a step; an error so that no {@code catch} in the loop hides it. */
+    /** Counts a step. Throws an {@code Error} at the limit, so that a {@code catch} in the loop does not swallow it. */
     void step(Duration now, Position at) {
         steps = now.equals(moment) ? steps + 1 : 1;
         moment = now;

@@ -20,8 +20,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Shared libraries in local folders: {@code vars} become global names, {@code src} becomes classes, {@code resources}
- * texts. One without a folder is assumed, where that is allowed: its steps are steps that nobody knows here.
+ * Shared libraries in local directories: {@code vars} provides globals, {@code src} classes and {@code resources} text
+ * files. If assumptions are allowed, a library without a directory is assumed to exist and its steps are treated as
+ * unknown steps.
  */
 final class Libraries {
 
@@ -41,19 +42,19 @@ final class Libraries {
         this.assumes = assumes;
     }
 
-    /** The global names that the known libraries would bring, loaded or not. */
+    /** The globals that the configured libraries define, whether or not they are loaded. */
     Set<String> names() {
         Set<String> names = new TreeSet<>();
         folders.values().forEach(folder -> files(folder).forEach(file -> names.add(nameOf(file))));
         return names;
     }
 
-    /** Those that were asked for and have no folder. */
+    /** The libraries that were requested but have no directory. */
     Set<String> missing() {
         return Collections.unmodifiableSet(missing);
     }
 
-    /** What to say of one that has no folder. */
+    /** The log message for a library that has no directory. */
     static String advice(String name) {
         return "assumed: the shared library '" + name + "' is not at hand, so that nobody knows what its steps do;"
                 + " --library " + name + "=FOLDER says where it is";
@@ -64,7 +65,10 @@ final class Libraries {
         return identifier.replaceFirst("@.*", "");
     }
 
-    /** Makes the classes of a library known, if it is at hand; before anything that uses them is compiled. */
+    /**
+     * Adds the classes of a library to the compiler, if the library is available. Must be called before code that uses
+     * them is compiled.
+     */
     Optional<Path> use(String identifier) {
         String name = name(identifier);
         Path folder = folders.get(name);
@@ -83,7 +87,7 @@ final class Libraries {
         return Optional.of(folder);
     }
 
-    /** Makes the classes and the global names of a library known, if it is at hand. */
+    /** Loads the classes and globals of a library, if it is available. */
     void load(String identifier) {
         String name = name(identifier);
         use(identifier).ifPresent(folder -> files(folder)
@@ -91,17 +95,20 @@ final class Libraries {
                         nameOf(file), v -> compiler.compile(read(file), name + "/vars/" + file.getFileName()))));
     }
 
-    /** Everything of the libraries that were used by annotation. */
+    /** Loads all libraries that were requested by annotation. */
     void loadUsed() {
         List.copyOf(loaded).forEach(this::load);
     }
 
-    /** What leads to the classes of a library, at hand or not. */
+    /**
+     * Returns the object through which a script accesses a library's classes, or a placeholder if the library is
+     * missing.
+     */
     Object classes(String name) {
         return missing.contains(name) ? AssumedValue.of(name) : new LibraryClasses(compiler.loader(), "");
     }
 
-    /** The text of a file under {@code resources} of a library that is used. */
+    /** Reads a file under {@code resources} of a loaded library. */
     Optional<String> resource(String path) {
         return loaded.stream()
                 .map(name ->

@@ -4,12 +4,15 @@ import groovy.lang.GroovyObjectSupport;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 import org.codehaus.groovy.runtime.InvokerHelper;
 
-/** What the step {@code library} returns: leads to the library's classes, as {@code lib.com.acme.Tool.new(this)}. */
+/**
+ * The return value of the {@code library} step. It gives access to the library's classes, as in
+ * {@code lib.com.acme.Tool.new(this)}.
+ */
 final class LibraryClasses extends GroovyObjectSupport {
     private final ClassLoader loader;
     private final String name;
 
-    /** @param name of a package or class so far; empty at first */
+    /** @param name the package or class name resolved so far; initially empty */
     LibraryClasses(ClassLoader loader, String name) {
         this.loader = loader;
         this.name = name;

@@ -8,8 +8,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Parts that are Pipeline code themselves, so that they can wait for steps. Compiled once: they have no state, and
- * compiling them takes longer than most runs.
+ * Built-in features that are written as Pipeline code, so that they can wait for steps. They are compiled once, because
+ * they have no state and compiling them takes longer than most runs.
  */
 final class OwnScripts {
 

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 
-/** The global {@code params}: cannot be changed, and grows when {@code properties} defines more. */
+/** The global {@code params}. Scripts cannot modify it, but {@code properties} can define more parameters. */
 final class Parameters extends AbstractMap<String, Object> {
     private final PipelineEngine engine;
 

@@ -7,10 +7,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.PipelineListener;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepRegistry;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 
-/**
- * A Jenkinsfile, compiled and checked, that can be run once. It runs as on Jenkins: in steps that give up control
- * while they wait.
- */
+/** A compiled and checked Jenkinsfile that can be run once. As in Jenkins, steps yield control while they wait. */
 public final class Pipeline {
 
     private final PipelineEngine engine;
@@ -23,13 +20,13 @@ public final class Pipeline {
     }
 
     /**
-     * Reads a Jenkinsfile.
+     * Compiles and checks a Jenkinsfile.
      *
-     * @param text Groovy, scripted or Declarative
-     * @param name its name in messages
-     * @param steps what it can call
-     * @throws io.jenkins.plugins.greyrelease.pipeline.spi.UsageError for a syntax error, an unknown step or parameter,
-     *     as far as this shows without running
+     * @param text the source, scripted or Declarative
+     * @param name the file name for messages
+     * @param steps the available steps
+     * @throws io.jenkins.plugins.greyrelease.pipeline.spi.UsageError for a syntax error, or an unknown step or
+     *     parameter that can be detected statically
      */
     public static Pipeline load(String text, String name, StepRegistry steps, PipelineOptions options) {
         PipelineCompiler compiler = new PipelineCompiler(PipelineScript.class);
@@ -45,9 +42,9 @@ public final class Pipeline {
     }
 
     /**
-     * Begins the run; may be called once.
+     * Starts the run. May be called only once.
      *
-     * @param scheduler where everything happens
+     * @param scheduler executes all work of the run
      */
     public PipelineRun start(Scheduler scheduler, PipelineListener listener) {
         if (started) {

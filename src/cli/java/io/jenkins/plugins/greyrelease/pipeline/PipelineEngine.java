@@ -30,7 +30,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.codehaus.groovy.runtime.InvokerHelper;
 
-/** One run: what its threads and steps share. */
+/** The state that the threads and steps of one run share. */
 final class PipelineEngine implements PipelineRun {
 
     private final String name;
@@ -62,7 +62,7 @@ final class PipelineEngine implements PipelineRun {
         this.build = new PipelineBuild(options.workspace(), options.previous());
     }
 
-    /** Steps that an answer is for are there, whatever they are called. */
+    /** Adds every step for which an answer is configured, whatever its name. */
     private static StepRegistry named(StepRegistry steps, PipelineOptions options) {
         StepHandler[] answered = options.answers().steps().stream()
                 .filter(step -> steps.find(step).isEmpty())
@@ -82,12 +82,12 @@ final class PipelineEngine implements PipelineRun {
         main.start(() -> script(type).run());
     }
 
-    /** A fresh instance of a compiled script, with the globals in reach. */
+    /** Creates an instance of a compiled script, with access to the globals. */
     Script script(Class<? extends Script> type) {
         return InvokerHelper.createScript(type, new Globals(this));
     }
 
-    /** The one instance of a global that is a script: of a shared library, or {@code docker}. */
+    /** Returns the singleton of a global that is a script: a shared library variable or {@code docker}. */
     Optional<Script> libraryGlobal(String global) {
         Optional<Class<? extends Script>> type = libraries
                 .variable(global)
@@ -120,7 +120,7 @@ final class PipelineEngine implements PipelineRun {
         return cause instanceof UsageError wrong ? Optional.of(wrong.position()) : places().of(cause);
     }
 
-    /** Runs code of a thread, so that globals know for whom. */
+    /** Runs code with the given thread as the current thread, so that globals resolve in its scope. */
     <T> T inThread(CpsThread thread, Callable<T> code) throws Exception {
         CpsThread before = current;
         current = thread;
@@ -131,7 +131,7 @@ final class PipelineEngine implements PipelineRun {
         }
     }
 
-    /** Something is taken for granted that is no step. */
+    /** Reports an assumption that is not the result of a step. */
     Assumption assumed(String kind, String name, String words) {
         Assumption assumption = new Assumption("", kind, name, top(), StepAnswer.ASSUMED);
         listener.log("", words);
@@ -139,7 +139,7 @@ final class PipelineEngine implements PipelineRun {
         return assumption;
     }
 
-    /** What a name stands for that is nowhere here. */
+    /** Returns an assumed value for an undefined name, or throws if no value can be assumed. */
     Object missing(String name, MissingPropertyException why) {
         if (!steps.assumes() || isRemoved(name)) {
             throw why;
@@ -165,7 +165,7 @@ final class PipelineEngine implements PipelineRun {
         listener.compared(answer, text);
     }
 
-    /** Whether a variable that nobody has set has a value all the same, since the pipeline would fail without. */
+    /** Whether an unset variable is assumed to have a value, because the pipeline would fail without one. */
     boolean unset(Assumption variable) {
         if (!options.contrary().containsKey(variable.key())) {
             listener.missed(variable);
@@ -187,12 +187,12 @@ final class PipelineEngine implements PipelineRun {
         return names;
     }
 
-    /** The worst that steps have said of the stage where the script is now. */
+    /** The worst result that steps have set on the current stage. */
     BuildResult stageWarning() {
         return current == null ? BuildResult.SUCCESS : current.stageWarning();
     }
 
-    /** The environment where the script is now. */
+    /** The environment at the script's current position. */
     Map<String, String> env() {
         return scope().environment(build.variables());
     }

@@ -17,9 +17,9 @@ import org.codehaus.groovy.runtime.ScriptBytecodeAdapter;
 import org.codehaus.groovy.runtime.typehandling.DefaultTypeTransformation;
 
 /**
- * Carries out what scripts do with values. It follows what comes of assumed answers: where they decide something, that
- * is told, and where they are too short for what a script takes from them, the missing part is assumed as well.
- * Exceptions show the classes that Jenkins has for them.
+ * Executes a script's operations on values and tracks the values that derive from assumed answers. It reports when such
+ * a value affects control flow. If a script accesses a part that an assumed answer lacks, that part is assumed too.
+ * Exceptions appear to have the classes that they would have in Jenkins.
  */
 final class PipelineInvoker extends DefaultInvoker {
     private static final long serialVersionUID = 1L;
@@ -29,9 +29,7 @@ final class PipelineInvoker extends DefaultInvoker {
 
     private final transient Predicate<String> assumedText;
 
-    /**
-     * @param assumedText whether a text only stands for one that nobody knows
-     */
+    /** @param assumedText whether a string is a placeholder for an unknown value */
     PipelineInvoker(AssumedAnswers answers, Predicate<String> assumedText) {
         this.answers = answers;
         this.assumedText = assumedText;

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What surrounds a run; immutable.
+ * The environment of a run. Immutable.
  *
- * @param workspace files that the run sees
- * @param answers for outside effects
+ * @param workspace the files that the run can access
+ * @param answers the configured results of steps with external effects
  * @param environment variables that Jenkins would set, such as BRANCH_NAME
  * @param parameters values for build parameters; the others take their defaults
- * @param libraries folders of shared libraries by name
- * @param previous result of the build before
- * @param contrary assumed answers that are not what is usually assumed, by {@code Assumption.key}: the text that they
- *     are, or empty if they only differ
+ * @param libraries the directories of shared libraries, by name
+ * @param previous the result of the previous build
+ * @param contrary overrides of default assumptions, by {@code Assumption.key}. The value is the string to assume, or
+ *     empty to only invert the conditions that depend on the answer
  */
 public record PipelineOptions(
         Workspace workspace,
@@ -29,47 +29,49 @@ public record PipelineOptions(
         Optional<BuildResult> previous,
         Map<String, String> contrary) {
 
-    /** No files, everything assumed. */
+    /** Options with an empty workspace and no configured answers. */
     public static PipelineOptions defaults() {
         return new PipelineOptions(
                 Workspace.inMemory(), StepAnswers.NONE, Map.of(), Map.of(), Map.of(), Optional.empty(), Map.of());
     }
 
-    /** With the files under a folder, which are only read. */
+    /** Returns a copy with this workspace. Files on disk are only read. */
     public PipelineOptions workspace(Workspace files) {
         return new PipelineOptions(files, answers, environment, parameters, libraries, previous, contrary);
     }
 
-    /** With answers for outside effects. */
+    /** Returns a copy with these results for steps with external effects. */
     public PipelineOptions answers(StepAnswers known) {
         return new PipelineOptions(workspace, known, environment, parameters, libraries, previous, contrary);
     }
 
-    /** With more environment variables. */
+    /** Returns a copy with additional environment variables. */
     public PipelineOptions environment(Map<String, String> more) {
         return new PipelineOptions(
                 workspace, answers, merged(environment, more), parameters, libraries, previous, contrary);
     }
 
-    /** With more build parameters. */
+    /** Returns a copy with additional build parameters. */
     public PipelineOptions parameters(Map<String, ?> more) {
         Map<String, Object> all = merged(parameters, more);
         return new PipelineOptions(workspace, answers, environment, all, libraries, previous, contrary);
     }
 
-    /** With a shared library: a folder with {@code vars} and {@code src}. */
+    /** Returns a copy with an additional shared library: a directory with {@code vars} and {@code src}. */
     public PipelineOptions library(String name, Path folder) {
         Map<String, Path> all = merged(libraries, Map.of(name, folder));
         return new PipelineOptions(workspace, answers, environment, parameters, all, previous, contrary);
     }
 
-    /** With a build before this one. */
+    /** Returns a copy with this result for the previous build. */
     public PipelineOptions previous(BuildResult before) {
         return new PipelineOptions(
                 workspace, answers, environment, parameters, libraries, Optional.of(before), contrary);
     }
 
-    /** With assumed answers that are not what is usually assumed: what they decide is decided otherwise. */
+    /**
+     * Returns a copy with these overrides of default assumptions. Conditions that depend on them take the other branch.
+     */
     public PipelineOptions contrary(Map<String, String> answers) {
         return new PipelineOptions(
                 workspace, this.answers, environment, parameters, libraries, previous, Map.copyOf(answers));

@@ -12,25 +12,26 @@ import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import java.util.Optional;
 
 /**
- * How a run ended.
+ * The outcome of a run.
  *
- * @param failure what ended it early, with its place; a {@code UsageError} means that the Jenkinsfile is wrong
- * @param build what the build page would show
- * @param tally the steps that ran
+ * @param failure the exception that ended the run early, with its position; a {@code UsageError} means that the
+ *     Jenkinsfile is invalid
+ * @param build the data that the build page would show
+ * @param tally counts the steps that ran
  */
 public record PipelineOutcome(
         BuildResult result, Optional<Failure> failure, PipelineBuild build, AssumptionTally tally) {
 
-    /** Whether the run did not succeed because a step was left open, as when a cluster cannot be reached. */
+    /** Whether the run did not succeed because a step was left unfinished, as when a cluster is unreachable. */
     public boolean isOpen() {
         return failure.map(end -> end.cause() instanceof StepFailure step && step.status() == StepOutcome.Status.OPEN)
                 .orElse(result == BuildResult.UNSTABLE && build.hasMissedCluster());
     }
 
     /**
-     * What ended a run early.
+     * The exception that ended a run early.
      *
-     * @param at where the Jenkinsfile was
+     * @param at the position in the Jenkinsfile
      */
     public record Failure(Throwable cause, Optional<Position> at) {
 
@@ -41,7 +42,7 @@ public record PipelineOutcome(
             return status == StepOutcome.Status.REFUSED || cause instanceof UsageError || cause instanceof CallMistake;
         }
 
-        /** One line for people: place and message. */
+        /** A human-readable line with the position and the message. */
         public String message() {
             String text = Causes.words(cause);
             boolean told = at.isEmpty() || cause instanceof UsageError;

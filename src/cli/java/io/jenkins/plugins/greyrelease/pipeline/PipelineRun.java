@@ -2,12 +2,12 @@ package io.jenkins.plugins.greyrelease.pipeline;
 
 import java.util.concurrent.CompletableFuture;
 
-/** A run that is under way. On the scheduler's thread. */
+/** A run in progress. Use it only on the scheduler's thread. */
 public interface PipelineRun {
 
-    /** Completed on the scheduler's thread when the run has ended, in whatever way; never exceptionally. */
+    /** Completes on the scheduler's thread when the run has ended with any result. Never completes exceptionally. */
     CompletableFuture<PipelineOutcome> done();
 
-    /** The stop button: the innermost steps are aborted, and the run ends when they have. */
+    /** Aborts the innermost steps, like the stop button in Jenkins. The run ends when those steps have ended. */
     void abort(String reason);
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.codehaus.groovy.runtime.InvokerHelper;
 
-/** What compiled scripts extend: makes steps callable. For the compiler only. */
+/** The base class of compiled scripts, which makes steps callable. For use by the compiler only. */
 public abstract class PipelineScript extends Script {
 
     private PipelineEngine engine() {
@@ -77,48 +77,48 @@ public abstract class PipelineScript extends Script {
         }
     }
 
-    /** Runs more code; in Jenkins too, it may call steps. */
+    /** Compiles and runs more code. As in Jenkins, that code may call steps. */
     @Override
     public final Object evaluate(String text) {
         return engine().script(engine().compiler().compile(text, "evaluate")).run();
     }
 
-    /** Groovy's own {@code println} writes to the build log. */
+    /** Redirects Groovy's {@code println} to the build log. */
     @Override
     public final void println(Object value) {
         call(engine(), "echo", new Object[] {String.valueOf(value)});
     }
 
-    /** As {@link #println(Object)}. */
+    /** See {@link #println(Object)}. */
     @Override
     public final void println() {
         println("");
     }
 
-    /** As {@link #println(Object)}. */
+    /** See {@link #println(Object)}. */
     @Override
     public final void print(Object value) {
         println(value);
     }
 
-    /** As {@link #println(Object)}. */
+    /** See {@link #println(Object)}. */
     @Override
     public final void printf(String format, Object value) {
         println(String.format(format, value));
     }
 
-    /** As {@link #println(Object)}. */
+    /** See {@link #println(Object)}. */
     public final void printf(String text) {
         println(text);
     }
 
-    /** As {@link #println(Object)}. */
+    /** See {@link #println(Object)}. */
     @Override
     public final void printf(String format, Object[] values) {
         println(String.format(format, values));
     }
 
-    /** The step, not Groovy's own {@code sleep}. */
+    /** Calls the {@code sleep} step instead of Groovy's built-in method. */
     public final Object sleep(long seconds) {
         return call(engine(), "sleep", new Object[] {seconds});
     }

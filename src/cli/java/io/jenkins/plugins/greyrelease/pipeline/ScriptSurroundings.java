@@ -3,7 +3,10 @@ package io.jenkins.plugins.greyrelease.pipeline;
 import io.jenkins.plugins.greyrelease.pipeline.check.SourceCheck;
 import java.util.Set;
 
-/** Tells the check of each script what the run has, and the run what the script names. */
+/**
+ * Connects the static check of a script to the run. It provides the run's globals to the check, and registers the
+ * script's libraries, imports and declarations with the run.
+ */
 record ScriptSurroundings(PipelineEngine engine) implements SourceCheck.Surroundings {
 
     @Override

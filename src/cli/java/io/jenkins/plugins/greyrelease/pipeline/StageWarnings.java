@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.pipeline;
 
-/** What steps such as {@code unstable} have said of the stage where the script is; for our own scripts. */
+/** Gives the built-in scripts the result that steps such as {@code unstable} have set on the current stage. */
 public final class StageWarnings {
     private final PipelineEngine engine;
 
@@ -8,7 +8,7 @@ public final class StageWarnings {
         this.engine = engine;
     }
 
-    /** The worst of it, as a result's name. */
+    /** Returns the name of the worst result set on the current stage. */
     public String ofStage() {
         return engine.stageWarning().name();
     }

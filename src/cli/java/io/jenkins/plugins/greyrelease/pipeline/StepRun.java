@@ -69,7 +69,7 @@ final class StepRun implements StepContext {
         return call.handler().spec();
     }
 
-    /** Checks the arguments and starts the handler, or fails at once if an abort is due. */
+    /** Checks the arguments and starts the handler, or fails immediately if an abort is pending. */
     void begin(Interruption due) {
         try {
             Arguments arguments = read();
@@ -87,7 +87,7 @@ final class StepRun implements StepContext {
         }
     }
 
-    /** A step whose arguments are wrong has begun as well: it is the one that fails. */
+    /** Reports the step as started even if its arguments are invalid, so that the failure is attributed to it. */
     private Arguments read() {
         String label = "";
         try {
@@ -107,7 +107,10 @@ final class StepRun implements StepContext {
         }
     }
 
-    /** Converts the GStrings in a list, such as that of {@code withEnv}, without losing what they were made from. */
+    /**
+     * Converts the GStrings in a list, such as the argument of {@code withEnv}, and keeps track of the assumed values
+     * in them.
+     */
     private Object[] traced(Object[] arguments) {
         return Arrays.stream(arguments)
                 .map(argument ->
@@ -119,7 +122,7 @@ final class StepRun implements StepContext {
                 .toArray();
     }
 
-    /** Jenkins ignores parameters that its steps do not have; ours refuse them. */
+    /** Jenkins steps ignore unknown parameters, but this plugin's steps reject them. */
     private boolean takesAny() {
         return engine.steps().assumes() && StepCatalog.named(spec().name()).isEmpty();
     }
@@ -261,14 +264,14 @@ final class StepRun implements StepContext {
         };
     }
 
-    /** The innermost stage that this is, or is in. */
+    /** Returns this step if it is a stage, otherwise the innermost enclosing stage. */
     Optional<StepRun> stage() {
         return spec().name().equals("stage")
                 ? Optional.of(this)
                 : thread.parent().flatMap(StepRun::stage);
     }
 
-    /** The worst that steps in this stage have said of it. */
+    /** The worst result that steps have set on this stage. */
     BuildResult warning() {
         return warning;
     }
@@ -316,7 +319,7 @@ final class StepRun implements StepContext {
         stopHandler = handler;
     }
 
-    /** Aborts the innermost: our blocks if any is running, otherwise this step itself. */
+    /** Aborts the running blocks of this step, or the step itself if no block is running. */
     void stop(Interruption why) {
         if (over) {
             return;
@@ -332,7 +335,7 @@ final class StepRun implements StepContext {
         }
     }
 
-    /** Never to be heard of again. */
+    /** Ends the step immediately, without resuming its thread. */
     void kill() {
         if (!over) {
             over = true;
@@ -356,7 +359,7 @@ final class StepRun implements StepContext {
         StepAnswer answer = engine.answers().find(spec().name(), text);
         evidence = answer.assumed() ? Evidence.ASSUMED : Evidence.ANSWERED;
         if (spec().evidence() != Evidence.FLOW) {
-            // a step that only looks makes no files
+            // A read-only step creates no files.
             build().answered(text);
             CommandFiles.of(this).answered(this, spec().name(), text);
         }

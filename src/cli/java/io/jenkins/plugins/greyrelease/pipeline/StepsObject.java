@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.pipeline;
 
 import groovy.lang.GroovyObjectSupport;
 
-/** The global {@code steps}: calls steps from classes that are handed it. */
+/** The global {@code steps}. Classes that receive it can call steps through it. */
 final class StepsObject extends GroovyObjectSupport {
 
     private final PipelineEngine engine;

@@ -11,7 +11,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.UsageError;
 import io.jenkins.plugins.greyrelease.runtime.ProcessNames;
 import java.util.Map;
 
-/** A call of something that is not there; stops the run at the place of the call. */
+/** The handler for a step that does not exist. It fails at the position of the call. */
 record UnknownStep(String name, StepRegistry known) implements StepHandler {
 
     @Override

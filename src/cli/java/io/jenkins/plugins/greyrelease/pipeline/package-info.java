@@ -1,2 +1,2 @@
-/** Runs a Jenkinsfile without Jenkins, on groovy-cps, in whatever time its scheduler has. */
+/** Runs a Jenkinsfile on groovy-cps without Jenkins, in the real or virtual time of its scheduler. */
 package io.jenkins.plugins.greyrelease.pipeline;

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Everything that a pipeline may run in. */
+/** Tests every kind of agent that a pipeline can run on. */
 class AgentFormsTest {
 
     @ParameterizedTest

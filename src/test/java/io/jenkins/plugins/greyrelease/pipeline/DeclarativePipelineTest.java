@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class DeclarativePipelineTest {
 
-    /** A pipeline without agent around one stage with these sections. */
+    /** Builds a pipeline with {@code agent none} and one stage that has these sections. */
     private static String stage(String sections) {
         return "pipeline { agent none\n stages { stage('one') {\n" + sections + "\n} } }";
     }

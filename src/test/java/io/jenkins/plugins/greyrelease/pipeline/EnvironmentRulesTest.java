@@ -6,7 +6,9 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.BuildResult;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The rules of {@code hudson.EnvVars}. Where nothing is assumed, the expected values are those of Jenkins 2.516. */
+/**
+ * Tests the rules of {@code hudson.EnvVars}. Except for assumed values, the expected values come from Jenkins 2.516.
+ */
 class EnvironmentRulesTest {
 
     private static List<String> log(String jenkinsfile) {

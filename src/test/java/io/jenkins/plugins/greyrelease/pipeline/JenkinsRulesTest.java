@@ -11,8 +11,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The rules by which Jenkins runs a pipeline, each with the place in its sources that says so. MI is
- * ModelInterpreter.groovy, MP ModelParser.groovy, MV ModelValidatorImpl.groovy of the plugin pipeline-model-definition.
+ * Tests the rules by which Jenkins runs a pipeline. Each rule cites its source in Jenkins. MI is
+ * ModelInterpreter.groovy, MP is ModelParser.groovy and MV is ModelValidatorImpl.groovy, all in the
+ * pipeline-model-definition plugin.
  */
 class JenkinsRulesTest {
 

@@ -8,7 +8,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepRegistry;
 import io.jenkins.plugins.greyrelease.pipeline.spi.UsageError;
 import io.jenkins.plugins.greyrelease.pipeline.steps.CommonSteps;
 
-/** Loads Jenkinsfiles that are wrong. */
+/** Loads invalid Jenkinsfiles and returns their errors. */
 final class Loaded {
 
     private Loaded() {}
@@ -22,18 +22,18 @@ final class Loaded {
         return error(jenkinsfile, CommonSteps.registry(InputGate.ALWAYS));
     }
 
-    /** What loading for a real run complains about, where nothing is assumed. */
+    /** The error message from loading for a real run, in which nothing is assumed. */
     static String problemsOfARun(String jenkinsfile) {
         return error(jenkinsfile, CommonSteps.registry(InputGate.ALWAYS).assumingNothing())
                 .getMessage();
     }
 
-    /** What loading complains about. */
+    /** The error message from loading for a rehearsal. */
     static String problems(String jenkinsfile) {
         return error(jenkinsfile).getMessage();
     }
 
-    /** Where the first complaint is. */
+    /** The position of the first error. */
     static Position at(String jenkinsfile) {
         return error(jenkinsfile).position();
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files that the repository does not have. */
+/** Tests steps that need files that are missing from the repository. */
 class MissingFilesTest {
 
     @TempDir
@@ -68,7 +68,7 @@ class MissingFilesTest {
                 .noneMatch(line -> line.contains("the repository has"));
     }
 
-    /** As in DockerPipelineFromDockerfileScript.groovy of the plugin docker-workflow. */
+    /** Follows DockerPipelineFromDockerfileScript.groovy in the docker-workflow plugin. */
     @Test
     void buildsTheImageOfAnAgentInAStageAfterTheCheckout() throws IOException {
         Files.writeString(repository.resolve("Dockerfile"), "FROM alpine");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
-/** Steps, options, parameters, triggers and bindings of other plugins: what nobody knows here is assumed. */
+/** Tests that unknown steps, options, parameters, triggers and bindings of other plugins are assumed. */
 class OtherPluginsTest {
 
     @TempDir
@@ -43,7 +43,7 @@ class OtherPluginsTest {
                 .run("node {\n" + inNode + "\n}");
     }
 
-    /** The steps of other plugins that public Jenkinsfiles use most, and what a script can do with their results. */
+    /** Covers the other plugins' steps that public Jenkinsfiles use most, and how scripts use their results. */
     @ParameterizedTest
     @CsvFileSource(resources = "/pipeline/steps-of-other-plugins.txt", delimiter = '|', quoteCharacter = '`')
     void knowsWhatTheStepsThatAreUsedMostReturn(String script, String logged) {
@@ -58,7 +58,7 @@ class OtherPluginsTest {
         Files.writeString(folder.resolve(".git/HEAD"), "ref: refs/heads/develop\n");
         assertThat(run("echo checkout(scm).GIT_BRANCH").log).contains("origin/develop");
 
-        // SpecificRevisionBuildChooser of the Git plugin: a multibranch project names no remote
+        // As in the Git plugin's SpecificRevisionBuildChooser, a multibranch project omits the remote.
         PipelineOptions multibranch =
                 PipelineOptions.defaults().workspace(Workspace.over(folder)).environment(Map.of("BRANCH_NAME", "PR-7"));
         assertThat(new Rehearsed().with(multibranch).run("node { echo checkout(scm).GIT_BRANCH }").log)

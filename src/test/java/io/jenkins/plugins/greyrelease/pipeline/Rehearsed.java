@@ -19,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Runs a Jenkinsfile in virtual time and keeps what happened. */
+/** Runs a Jenkinsfile in virtual time and records its events. */
 final class Rehearsed implements PipelineListener {
 
     final VirtualTime time = new VirtualTime();
@@ -85,7 +85,7 @@ final class Rehearsed implements PipelineListener {
         return run;
     }
 
-    /** Runs to the end, at most a virtual year. */
+    /** Runs the Jenkinsfile to its end, for at most one virtual year. */
     Rehearsed run(String jenkinsfile) {
         start(jenkinsfile);
         time.runUntil(() -> run.done().isDone(), Duration.ofDays(365));

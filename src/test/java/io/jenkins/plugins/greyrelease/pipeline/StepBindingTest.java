@@ -121,7 +121,7 @@ class StepBindingTest {
                 .isEqualTo(spec.sole().isPresent());
     }
 
-    /** Other required parameters may come from the defaults of the job. */
+    /** Other required parameters may come from the job's defaults. */
     @ParameterizedTest
     @MethodSource("steps")
     void declarativeDemandsOnlyARequiredSoleParameter(String name) throws Exception {
@@ -267,7 +267,7 @@ class StepBindingTest {
         return received.stream().findFirst().flatMap(given -> accepted(spec, given));
     }
 
-    /** The arguments without those that count as not given; empty if the step rejects them. */
+    /** The arguments without those that count as unset; empty if the step rejects them. */
     private static Optional<Map<String, Object>> accepted(StepSpec spec, Map<String, Object> given) {
         try {
             StepCatalog.check(spec, given);

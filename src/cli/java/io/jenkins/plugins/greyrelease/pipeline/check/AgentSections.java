@@ -16,20 +16,22 @@ import org.codehaus.groovy.ast.expr.MapExpression;
 import org.codehaus.groovy.ast.expr.MethodCallExpression;
 import org.codehaus.groovy.ast.expr.VariableExpression;
 
-/** Reads {@code agent}: a list of wrappers, empty for none. */
+/** Parses an {@code agent} section into a list of wrappers. The list is empty for {@code agent none}. */
 final class AgentSections {
 
     private static final Set<String> KINDS =
             new LinkedHashSet<>(List.of("label", "node", "docker", "dockerfile", "kubernetes"));
 
-    /** What the log calls the container or pod of an agent: the first of these that is given. */
+    /** The options that name an agent's container or pod in the log, in order of precedence. */
     private static final List<String> NAMED_BY =
             List.of("image", "yamlFile", "filename", "dir", "inheritFrom", "defaultContainer", "cloud", "yaml");
 
-    /** What a single value means; {@code dockerfile true} means all that is usual. */
+    /**
+     * The option that a single unnamed argument sets, by kind of agent. {@code dockerfile true} selects all defaults.
+     */
     private static final Map<String, String> SOLE = Map.of("docker", "image", "label", "label", "node", "label");
 
-    /** Stands among the steps around a pipeline or stage where the repository is checked out. */
+    /** Marks the position of the SCM checkout among the wrappers of a pipeline or stage. */
     private static final Expression CHECKOUT = SyntaxTrees.constant("checkout");
 
     private final StepRegistry steps;
@@ -81,7 +83,10 @@ final class AgentSections {
         return SyntaxTrees.list(wrappers(kind.name(), details, kind));
     }
 
-    /** In Jenkins' order: a pod begins before its node, a container after the checkout on its node. */
+    /**
+     * Returns the wrappers in Jenkins' order: a pod starts before its node, and a container starts after the checkout
+     * on its node.
+     */
     private static List<Expression> wrappers(String kind, Map<String, Expression> details, Section at) {
         Expression node = node(details.getOrDefault("label", SyntaxTrees.constant("")), at);
         return switch (kind) {
@@ -100,7 +105,7 @@ final class AgentSections {
         };
     }
 
-    /** Builds or pulls an image; in a stage of its own where the agent is that of the whole pipeline. */
+    /** Builds or pulls an image. For the top-level agent, this gets its own stage. */
     private static Expression image(String kind, Map<String, Expression> details, Section at) {
         Map<String, Expression> named = new LinkedHashMap<>(Map.of("kind", SyntaxTrees.constant(kind)));
         Stream.of("image", "dir", "filename")
@@ -110,7 +115,7 @@ final class AgentSections {
         return SyntaxTrees.map(Map.of("setup", SyntaxTrees.lazy(call)));
     }
 
-    /** The arguments of an agent, from named ones or from its block. */
+    /** Returns the options of an agent, from its arguments or its block. */
     private Map<String, Expression> details(Section kind) {
         Map<String, Expression> details = new LinkedHashMap<>();
         String sole = SOLE.getOrDefault(kind.name(), "inheritFrom");

@@ -11,7 +11,7 @@ import org.codehaus.groovy.ast.expr.ConstantExpression;
 import org.codehaus.groovy.ast.expr.Expression;
 import org.codehaus.groovy.ast.expr.MapExpression;
 
-/** Reads {@code when}. */
+/** Parses and validates a {@code when} section. */
 final class ConditionChecks {
 
     private static final Set<String> NESTED = Set.of("not", "allOf", "anyOf");
@@ -41,7 +41,7 @@ final class ConditionChecks {
         this.problems = problems;
     }
 
-    /** Puts {@code when} and, if asked for, {@code before…} into the model. */
+    /** Adds {@code when} and any {@code before…} flags to the model. */
     void when(Map<String, Expression> model, ClosureExpression block) {
         List<Expression> all = new ArrayList<>();
         for (Section part : read(block, "when")) {

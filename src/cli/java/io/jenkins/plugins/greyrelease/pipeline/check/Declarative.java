@@ -26,8 +26,8 @@ import org.codehaus.groovy.ast.stmt.ReturnStatement;
 import org.codehaus.groovy.ast.stmt.Statement;
 
 /**
- * Translates {@code pipeline { … }} into a call that is handed a model: maps and lists with the user's code in
- * closures, which keep their places and stay ordinary Pipeline code.
+ * Translates {@code pipeline { … }} into a call that receives a model of maps and lists. The user's code stays in
+ * closures, which keep their source positions and run as ordinary Pipeline code.
  */
 final class Declarative {
 
@@ -45,7 +45,7 @@ final class Declarative {
         this.problems = problems;
     }
 
-    /** Translates each {@code pipeline { … }} in place: those of the script itself, and those in its methods. */
+    /** Translates each {@code pipeline { … }} in place, both in the script body and in its methods. */
     void translate() {
         for (MethodNode method : List.copyOf(script.getMethods())) {
             if (method.getCode() instanceof BlockStatement code) {
@@ -71,7 +71,7 @@ final class Declarative {
         }
     }
 
-    /** Pipelines within other blocks: a library's methods may have them, a Jenkinsfile may not. */
+    /** Handles pipelines nested in other blocks. These are allowed in a library's methods, but not in a Jenkinsfile. */
     private final class Nested extends CodeVisitorSupport {
         private final boolean allowed;
 

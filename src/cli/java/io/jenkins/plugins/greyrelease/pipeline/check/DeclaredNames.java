@@ -20,7 +20,7 @@ import org.codehaus.groovy.ast.expr.TupleExpression;
 import org.codehaus.groovy.ast.expr.VariableExpression;
 import org.codehaus.groovy.ast.stmt.ForStatement;
 
-/** Every name that a script gives to something of its own, wherever: what it may call besides steps. */
+/** Collects all names that a script declares in any scope. The script may call these names in addition to steps. */
 final class DeclaredNames extends CodeVisitorSupport {
 
     private final Set<String> names = new TreeSet<>();
@@ -56,7 +56,7 @@ final class DeclaredNames extends CodeVisitorSupport {
         return found;
     }
 
-    /** Those of the script, without the methods that every script has. */
+    /** The names that the script itself declares, without the methods that every script inherits. */
     Set<String> own() {
         return own;
     }
@@ -65,7 +65,7 @@ final class DeclaredNames extends CodeVisitorSupport {
         return names;
     }
 
-    /** Whether closures get other delegates somewhere, so that nothing can be said about names. */
+    /** Whether the script changes the delegate of any closure. If so, names cannot be checked statically. */
     boolean delegates() {
         return delegates;
     }
@@ -102,7 +102,9 @@ final class DeclaredNames extends CodeVisitorSupport {
         super.visitBinaryExpression(expression);
     }
 
-    /** The section of a Declarative Pipeline sets variables that a Jenkins may set as well. */
+    /**
+     * Tracks the variables of a Declarative {@code environment} section separately, because Jenkins may also set them.
+     */
     @Override
     public void visitMethodCallExpression(MethodCallExpression call) {
         Optional<ClosureExpression> section = SyntaxTrees.block(call)

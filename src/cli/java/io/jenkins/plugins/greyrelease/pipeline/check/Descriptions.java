@@ -16,8 +16,9 @@ import org.codehaus.groovy.ast.expr.MethodCallExpression;
 import org.codehaus.groovy.ast.expr.TernaryExpression;
 
 /**
- * Finds calls that describe something to the call around them, such as {@code gitParameter(name: 'REV')} in
- * {@code parameters([…])}, and are no steps. Jenkins knows them by its plugins; here it shows from the place.
+ * Finds symbol calls, such as {@code gitParameter(name: 'REV')} in {@code parameters([…])}. They configure the
+ * enclosing call and are not steps. Jenkins recognizes them through its plugins; this class recognizes them by their
+ * position.
  */
 final class Descriptions {
     private static final Set<Type> PLAIN = Set.of(Type.STRING, Type.INTEGER, Type.NUMBER, Type.BOOLEAN);
@@ -32,7 +33,7 @@ final class Descriptions {
         this.problems = problems;
     }
 
-    /** Marks those among the arguments of a call. */
+    /** Marks the symbol calls among the arguments of a call. */
     void among(MethodCallExpression call, String name) {
         if (!steps.assumes()) {
             return;
@@ -50,7 +51,7 @@ final class Descriptions {
         }
     }
 
-    /** @param parameter empty: the sole one */
+    /** @param parameter the parameter name, or empty for the sole parameter */
     private boolean takesDescription(String name, String parameter) {
         Optional<CallSpec> spec = steps.find(name).map(handler -> handler.spec());
         if (spec.isEmpty()) {

@@ -14,10 +14,13 @@ import org.codehaus.groovy.ast.expr.MethodCallExpression;
 import org.codehaus.groovy.ast.stmt.ExpressionStatement;
 import org.codehaus.groovy.ast.stmt.Statement;
 
-/** Reads the sections that a Declarative Pipeline and its stages have in common. */
+/** Parses the sections that a Declarative Pipeline and its stages have in common. */
 final class Directives {
 
-    /** In the order in which Jenkins looks at them: that of the ordinals of its {@code BuildCondition}s. */
+    /**
+     * The {@code post} conditions in the order in which Jenkins evaluates them, which follows the ordinals of its
+     * {@code BuildCondition}s.
+     */
     private static final Set<String> POST = new LinkedHashSet<>(List.of(
             "always",
             "changed",
@@ -31,10 +34,13 @@ final class Directives {
             "notBuilt",
             "cleanup"));
 
-    /** Marks calls that are steps of a Declarative Pipeline themselves, not code within {@code script}. */
+    /**
+     * Node metadata that marks a call as a direct step of a Declarative Pipeline, as opposed to code within
+     * {@code script}.
+     */
     static final String STEP = "step of a Declarative Pipeline";
 
-    /** What Jenkins allows in {@code script} only. */
+    /** Steps that Jenkins allows only within {@code script}. */
     private static final Set<String> NOT_IN_STEPS = Set.of("stage", "properties", "parallel");
 
     private static final Set<String> INPUT = new LinkedHashSet<>(
@@ -50,7 +56,7 @@ final class Directives {
         this.conditions = new ConditionChecks(problems);
     }
 
-    /** Adds what a section says to the model. */
+    /** Adds a section to the model. */
     void fill(Map<String, Expression> model, Section part) {
         switch (part.name()) {
             case "agent" -> model.put("agent", new AgentSections(steps, problems).agent(part));
@@ -67,7 +73,7 @@ final class Directives {
         }
     }
 
-    /** A block of steps: calls only, as in Jenkins, and at least one. */
+    /** Checks a block of steps. As in Jenkins, it must contain only calls, and at least one. */
     Expression steps(ClosureExpression block, String where) {
         Section.requireContent(block, where, problems);
         List<Statement> statements = SyntaxTrees.statements(block.getCode());
@@ -104,7 +110,7 @@ final class Directives {
                 .ifPresent(inner -> SyntaxTrees.statements(inner.getCode()).forEach(each -> step(each, where, false)));
     }
 
-    /** {@code maven 'M3'}: each with its name, evaluated when it is needed. */
+    /** Parses entries such as {@code maven 'M3'}. The tool names are evaluated lazily. */
     private Expression tools(Section section, ClosureExpression block) {
         Map<String, Expression> all = new LinkedHashMap<>();
         for (Section tool : Section.known(block, "tools", problems)) {
@@ -132,7 +138,9 @@ final class Directives {
                 SyntaxTrees.lazy(SyntaxTrees.call("input", List.of(SyntaxTrees.map(arguments)), section.call()))));
     }
 
-    /** The variable that a single answer is for; several come with their names. */
+    /**
+     * The name of the variable that receives a single input value. Multiple values are returned with their own names.
+     */
     private static String answer(Map<String, Expression> arguments) {
         if (arguments.containsKey("submitterParameter")) {
             return arguments.get("submitterParameter").getText();
@@ -145,7 +153,7 @@ final class Directives {
                 : "";
     }
 
-    /** The calls in a block as a list of their values, such as definitions of parameters. */
+    /** Converts the calls in a block, such as parameter definitions, to a list expression. */
     Expression calls(ClosureExpression block, String where) {
         Section.requireContent(block, where, problems);
         return SyntaxTrees.list(

@@ -19,7 +19,7 @@ import org.codehaus.groovy.ast.expr.VariableExpression;
 import org.codehaus.groovy.ast.stmt.ExpressionStatement;
 import org.codehaus.groovy.ast.stmt.Statement;
 
-/** Reads {@code environment}. */
+/** Parses and validates an {@code environment} section. */
 final class EnvironmentSection {
     private static final String CREDENTIALS = "credentials";
 
@@ -31,7 +31,7 @@ final class EnvironmentSection {
         this.problems = problems;
     }
 
-    /** A wrapper that sets the variables for its body. */
+    /** Returns a wrapper that sets the variables for its body. */
     Expression read(ClosureExpression block) {
         Section.requireContent(block, "environment", problems);
         Map<String, Expression> values = new LinkedHashMap<>();
@@ -90,8 +90,8 @@ final class EnvironmentSection {
     }
 
     /**
-     * Credentials before texts, but each variable after those that it names, wherever they stand: as Jenkins resolves
-     * them.
+     * Orders the variables as Jenkins resolves them: credentials before strings, and each variable after the variables
+     * that it references.
      */
     private static Set<String> order(Map<String, Expression> values) {
         Set<String> ordered = new LinkedHashSet<>();
@@ -116,7 +116,7 @@ final class EnvironmentSection {
         ordered.add(name);
     }
 
-    /** The names that an expression reads: {@code NAME} or {@code env.NAME}. */
+    /** Collects the names that an expression reads, as {@code NAME} or {@code env.NAME}. */
     private static final class Mentioned extends CodeVisitorSupport {
         private final Set<String> names = new LinkedHashSet<>();
 

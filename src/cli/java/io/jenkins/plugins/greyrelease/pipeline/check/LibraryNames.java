@@ -14,7 +14,7 @@ import org.codehaus.groovy.ast.expr.ListExpression;
 /** Finds {@code @Library} on imports and declarations. */
 final class LibraryNames extends CodeVisitorSupport {
 
-    /** One use. */
+    /** One library name in an annotation. */
     record Use(String name, AnnotationNode at) {}
 
     private final List<Use> found = new ArrayList<>();

@@ -12,13 +12,13 @@ import java.util.TreeSet;
 import org.codehaus.groovy.ast.expr.ClosureExpression;
 import org.codehaus.groovy.ast.expr.Expression;
 
-/** Reads {@code options}: flags of Declarative, steps that take a block, and properties of the job. */
+/** Parses an {@code options} section: Declarative flags, steps that take a block, and job properties. */
 final class OptionSection {
 
     private static final Set<String> FLAGS =
             Set.of("skipDefaultCheckout", "skipStagesAfterUnstable", "parallelsAlwaysFailFast");
 
-    /** Properties of a job that make no difference here. */
+    /** Job properties that have no effect here. */
     private static final Set<String> OF_THE_JOB = Set.of(
             "ansiColor",
             "buildDiscarder",
@@ -36,7 +36,7 @@ final class OptionSection {
             "rateLimitBuilds",
             "timestamps");
 
-    /** Those that Jenkins refuses in a stage. */
+    /** Options that Jenkins rejects in a stage. */
     private static final Set<String> NOT_IN_STAGES = Set.of(
             "buildDiscarder",
             "checkoutToSubdirectory",
@@ -59,7 +59,7 @@ final class OptionSection {
         this.problems = problems;
     }
 
-    /** Options of a stage: fewer are allowed there. */
+    /** Reports options that are not allowed in a stage. */
     static void checkStage(Section options, ScriptProblems problems) {
         options.block().map(block -> Section.known(block, "options", problems)).orElse(List.of()).stream()
                 .filter(option -> NOT_IN_STAGES.contains(option.name()))
@@ -83,7 +83,8 @@ final class OptionSection {
             } else if (!OF_THE_JOB.contains(option.name())) {
                 Optional<String> problem = unknown(option.name());
                 problem.ifPresent(text -> problems.add(option.call(), text));
-                // nobody knows whether it takes a block: as a step with one, it is assumed and marked like any other
+                // Treat an unknown option as a step with a block, so that it is assumed and reported like any other
+                // unknown step.
                 wrappers.add(SyntaxTrees.wrapper(option.name(), option.arguments(), option.call()));
             }
         }

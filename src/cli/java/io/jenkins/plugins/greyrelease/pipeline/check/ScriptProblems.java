@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.codehaus.groovy.ast.ASTNode;
 
-/** What is wrong with one source; all of it is told at once. */
+/** Collects the problems of one source file, so that all are reported together. */
 final class ScriptProblems {
 
     private final String file;
@@ -20,12 +20,12 @@ final class ScriptProblems {
         found.add(new UsageError(new Position(file, at.getLineNumber(), at.getColumnNumber()), problem));
     }
 
-    /** Takes problems of the same source that are none after all. */
+    /** Returns a collector for the same file whose problems are discarded. */
     ScriptProblems unheard() {
         return new ScriptProblems(file);
     }
 
-    /** Throws if there is any. */
+    /** Throws if any problem was found. */
     void throwAny() {
         if (!found.isEmpty()) {
             throw UsageError.all(found);

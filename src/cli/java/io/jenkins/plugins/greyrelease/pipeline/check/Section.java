@@ -14,7 +14,7 @@ import org.codehaus.groovy.ast.stmt.Statement;
 /**
  * One entry of a Declarative block: a name with arguments or a block.
  *
- * @param arguments before the block; named ones as one map expression
+ * @param arguments the arguments before the block; named arguments form one map expression
  */
 record Section(String name, List<Expression> arguments, Optional<ClosureExpression> block, MethodCallExpression call) {
 
@@ -32,7 +32,7 @@ record Section(String name, List<Expression> arguments, Optional<ClosureExpressi
         return all;
     }
 
-    /** Entries with the allowed names, each at most once except {@code many}. */
+    /** Returns the entries with allowed names. Each name may occur only once, except for {@code many}. */
     static List<Section> known(
             ClosureExpression block, String where, Set<String> allowed, String many, ScriptProblems problems) {
         List<Section> good = new ArrayList<>();
@@ -49,7 +49,7 @@ record Section(String name, List<Expression> arguments, Optional<ClosureExpressi
         return good;
     }
 
-    /** Entries of any name, each at most once, and at least one. */
+    /** Returns entries of any name. There must be at least one, and each name may occur only once. */
     static List<Section> known(ClosureExpression block, String where, ScriptProblems problems) {
         requireContent(block, where, problems);
         List<Section> all = all(block, where, problems);
@@ -60,20 +60,20 @@ record Section(String name, List<Expression> arguments, Optional<ClosureExpressi
         return all;
     }
 
-    /** Says so if a block has nothing in it, where Jenkins wants something. */
+    /** Reports a problem if the block is empty, because Jenkins requires content. */
     static void requireContent(ClosureExpression block, String where, ScriptProblems problems) {
         if (SyntaxTrees.statements(block.getCode()).isEmpty()) {
             problems.add(block, "'" + where + "' must not be empty: Jenkins refuses it");
         }
     }
 
-    /** What to say of a name that is not allowed. */
+    /** The message for a name that is not allowed. */
     static String unknown(String where, String name, Set<String> allowed) {
         return "no section '" + name + "' in " + where + ProcessNames.hint(name, allowed) + " (allowed: "
                 + String.join(", ", allowed) + ")";
     }
 
-    /** The block, or a problem if it is missing. */
+    /** Returns the block, and reports a problem if it is missing. */
     Optional<ClosureExpression> requireBlock(ScriptProblems problems) {
         if (block.isEmpty()) {
             problems.add(call, "'" + name + "' needs a block { … }");
@@ -81,7 +81,7 @@ record Section(String name, List<Expression> arguments, Optional<ClosureExpressi
         return block;
     }
 
-    /** The first argument, or a problem if there is none. */
+    /** Returns the first argument, and reports a problem if there is none. */
     Optional<Expression> requireArgument(ScriptProblems problems) {
         if (arguments.isEmpty()) {
             problems.add(call, "'" + name + "' needs a value");

@@ -21,30 +21,33 @@ public final class SourceCheck extends CompilationCustomizer {
     private final Class<?> base;
     private final Surroundings surroundings;
 
-    /** What a script has around it, and is told of what the script names. */
+    /** Provides the context of a script, and receives the names that the script uses. */
     public interface Surroundings {
-        /** Further names that can be called, such as those of shared libraries. */
+        /** Additional callable names, such as the globals of shared libraries. */
         Set<String> globals();
 
-        /** The name in messages for a source's name. */
+        /** Maps the compiler's name of a source to its name in messages. */
         String shown(String source);
 
-        /** The script uses a library; told before its classes are needed; throws if it is not there. */
+        /**
+         * Called for each library that the script uses, before its classes are needed. Throws if the library is
+         * unavailable.
+         */
         void library(String name);
 
-        /** The script imports a class; told once all its libraries are known. */
+        /** Called for each class that the script imports, after all its libraries are known. */
         void imported(String type);
 
-        /** The script imports all classes of a package, whose name ends with a dot. */
+        /** Called for each star import. The package name ends with a dot. */
         void importedAll(String name);
 
-        /** The script has something of its own by these names. */
+        /** Called with the names that the script declares. */
         void declared(Set<String> names);
     }
 
     /**
-     * @param steps what scripts can call
-     * @param base the class of all scripts
+     * @param steps the steps that scripts can call
+     * @param base the base class of all scripts
      */
     public SourceCheck(StepRegistry steps, Class<?> base, Surroundings surroundings) {
         super(CompilePhase.CONVERSION);
@@ -56,7 +59,7 @@ public final class SourceCheck extends CompilationCustomizer {
     /**
      * Called by the compiler.
      *
-     * @throws io.jenkins.plugins.greyrelease.pipeline.spi.UsageError listing everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.pipeline.spi.UsageError listing all problems
      */
     @Override
     public void call(SourceUnit source, GeneratorContext context, ClassNode type) {

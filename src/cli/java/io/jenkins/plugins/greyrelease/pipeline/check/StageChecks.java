@@ -14,7 +14,7 @@ import org.codehaus.groovy.ast.expr.Expression;
 import org.codehaus.groovy.ast.expr.MethodCallExpression;
 import org.codehaus.groovy.ast.expr.VariableExpression;
 
-/** Reads the stages of a Declarative Pipeline into expressions that make their model when the script runs. */
+/** Parses the stages of a Declarative Pipeline into expressions that build their model at run time. */
 final class StageChecks {
 
     private static final Set<String> SECTIONS = ordered(
@@ -39,9 +39,7 @@ final class StageChecks {
     private final ScriptProblems problems;
     private final UnaryOperator<Expression> outOfLine;
 
-    /**
-     * @param outOfLine may move an expression to a method of its own, so that no method gets too long for the JVM
-     */
+    /** @param outOfLine may move an expression to a separate method, so that no method exceeds the JVM's size limit */
     StageChecks(Directives directives, ScriptProblems problems, UnaryOperator<Expression> outOfLine) {
         this.directives = directives;
         this.problems = problems;
@@ -52,12 +50,14 @@ final class StageChecks {
         return new LinkedHashSet<>(List.of(names));
     }
 
-    /** The stages of a pipeline. */
+    /** Parses the top-level stages of a pipeline. */
     Expression list(Section section) {
         return list(section, false);
     }
 
-    /** @param parallel whether they run beside others: then none of them may have branches of its own */
+    /**
+     * @param parallel whether the stages are within a parallel branch, where they must not have branches of their own
+     */
     private Expression list(Section section, boolean parallel) {
         List<Expression> all = new ArrayList<>();
         Set<String> names = new LinkedHashSet<>();
@@ -78,7 +78,9 @@ final class StageChecks {
         return SyntaxTrees.list(all);
     }
 
-    /** A text or a word, taken as it is written: Jenkins never evaluates it. */
+    /**
+     * Returns the stage name literally, whether it is a string or an identifier, because Jenkins never evaluates it.
+     */
     private String name(Section stage) {
         Expression given = stage.requireArgument(problems).orElse(SyntaxTrees.constant(""));
         if (given instanceof VariableExpression word) {
@@ -108,7 +110,10 @@ final class StageChecks {
         return SyntaxTrees.map(model);
     }
 
-    /** Branches have agents and tools of their own, and no further branches. */
+    /**
+     * Checks that branches are not nested, and that a stage with branches leaves {@code agent} and {@code tools} to
+     * them.
+     */
     private void requireLeaf(String where, List<Section> parts, boolean parallel) {
         boolean branches = parts.stream().anyMatch(part -> BRANCHES.contains(part.name()));
         for (Section part : parts) {

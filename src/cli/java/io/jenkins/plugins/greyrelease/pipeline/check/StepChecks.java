@@ -19,9 +19,9 @@ import org.codehaus.groovy.ast.expr.MapExpression;
 import org.codehaus.groovy.ast.expr.MethodCallExpression;
 
 /**
- * Looks for calls of steps that do not exist and for parameters they do not have, without running anything. Silent
- * where a closure may be handed another delegate, for then any name may be good. Where steps of other plugins are
- * assumed, an unknown name is wrong only if it is nearly that of a known step.
+ * Statically finds calls of unknown steps and unknown parameters. Closures that may get another delegate are not
+ * checked, because any name could be valid in them. If steps of other plugins are assumed, an unknown name is an error
+ * only if it is close to the name of a known step.
  */
 final class StepChecks extends CodeVisitorSupport {
 
@@ -62,7 +62,7 @@ final class StepChecks extends CodeVisitorSupport {
     public void visitMethodCallExpression(MethodCallExpression call) {
         String name = call.getMethodAsString();
         boolean own = call.isImplicitThis() && name != null;
-        // what the compiler adds itself has no place
+        // Calls that the compiler generates have no source position.
         if (own && call.getLineNumber() > 0 && !declared.contains(name) && !name.startsWith(HiddenCalls.DESCRIPTION)) {
             check(call, name);
             descriptions.among(call, name);
@@ -105,7 +105,10 @@ final class StepChecks extends CodeVisitorSupport {
         }
     }
 
-    /** A Jenkins reads the steps of a Declarative Pipeline before it runs, and other code when it gets there. */
+    /**
+     * Whether the call is validated before the run. Jenkins validates the steps of a Declarative Pipeline up front, and
+     * other code only when it is reached.
+     */
     private boolean isReadBefore(MethodCallExpression call, String name) {
         return !steps.assumes()
                 || call.getNodeMetaData(Directives.STEP) != null
@@ -123,7 +126,10 @@ final class StepChecks extends CodeVisitorSupport {
                                 .orElse(": if a plugin of Jenkins has it, leave it out of this run: --skip " + name));
     }
 
-    /** A text is no number in a step of a Declarative Pipeline, and a number no text, whatever a script could take. */
+    /**
+     * Checks the types of literals. Unlike a script, a step of a Declarative Pipeline does not convert between strings
+     * and numbers.
+     */
     private void literals(MethodCallExpression call, CallSpec spec) {
         List<Expression> arguments = SyntaxTrees.plainArguments(call);
         if (arguments.size() == 1 && arguments.get(0) instanceof MapExpression map) {

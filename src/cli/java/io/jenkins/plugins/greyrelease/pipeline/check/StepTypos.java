@@ -13,7 +13,8 @@ public final class StepTypos {
     private StepTypos() {}
 
     /**
-     * The known name that was probably meant: one edit away, or two from a long name of our own steps.
+     * Returns the known name that was probably meant: one edit away, or two edits from a long name of this plugin's
+     * steps.
      *
      * @param known steps, and names that the script declares
      */

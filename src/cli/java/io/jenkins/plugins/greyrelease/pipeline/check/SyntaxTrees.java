@@ -25,13 +25,13 @@ import org.codehaus.groovy.ast.stmt.Statement;
 import org.codehaus.groovy.syntax.Token;
 import org.codehaus.groovy.syntax.Types;
 
-/** Reads and makes pieces of Groovy's syntax tree. */
+/** Helpers that inspect and build Groovy syntax trees. */
 final class SyntaxTrees {
 
-    /** Name of the parameter of {@link #wrapper}; unlikely to hide a variable of the user's. */
+    /** The parameter name in {@link #wrapper}, chosen so that it is unlikely to shadow a user's variable. */
     private static final String BODY = "__body";
 
-    /** The CPS transformation allows 250. */
+    /** The CPS transformation allows at most 250 items in a list literal. */
     private static final int MOST_ITEMS = 200;
 
     private SyntaxTrees() {}
@@ -51,7 +51,7 @@ final class SyntaxTrees {
                 : Optional.empty();
     }
 
-    /** The arguments of a call; named ones as a map expression. */
+    /** The arguments of a call. Named arguments form one map expression. */
     static List<Expression> arguments(MethodCallExpression call) {
         return call.getArguments() instanceof TupleExpression tuple
                 ? new ArrayList<>(tuple.getExpressions())
@@ -81,7 +81,7 @@ final class SyntaxTrees {
                 .findFirst();
     }
 
-    /** A constant's text. */
+    /** The value of a string constant. */
     static Optional<String> text(Expression expression) {
         return expression instanceof ConstantExpression c && c.getValue() instanceof String s
                 ? Optional.of(s)
@@ -98,7 +98,7 @@ final class SyntaxTrees {
         return map;
     }
 
-    /** A list; as the sum of several where it is longer than transformed code can have one. */
+    /** A list literal, or a concatenation of several if the list is too long for the CPS transformation. */
     static Expression list(List<? extends Expression> items) {
         ListExpression list = new ListExpression();
         items.stream().limit(MOST_ITEMS).forEach(list::addExpression);
@@ -108,7 +108,7 @@ final class SyntaxTrees {
                         list, Token.newSymbol(Types.PLUS, -1, -1), list(items.subList(MOST_ITEMS, items.size())));
     }
 
-    /** A call without receiver, at the place of {@code at}. */
+    /** A call without a receiver, at the source position of {@code at}. */
     static MethodCallExpression call(String name, List<Expression> arguments, ASTNode at) {
         List<Expression> plain = new ArrayList<>();
         arguments.forEach(
@@ -125,7 +125,7 @@ final class SyntaxTrees {
         return closure(null, expression);
     }
 
-    /** {@code { body -> name(arguments, body) }}: puts a step around a body. */
+    /** {@code { body -> name(arguments, body) }}: wraps a body in a step. */
     static ClosureExpression wrapper(String name, List<Expression> arguments, ASTNode at) {
         List<Expression> all = new ArrayList<>(arguments);
         all.add(new VariableExpression(BODY));

@@ -19,14 +19,14 @@ import org.codehaus.groovy.ast.stmt.WhileStatement;
 import org.codehaus.groovy.syntax.Types;
 
 /**
- * Makes it seen when a value is a condition by itself, as in {@code if (output)}: the CPS interpreter shows calls and
- * comparisons only. For compiled scripts, {@link #of} is such a call.
+ * Wraps a value that is used directly as a condition, as in {@code if (output)}, in a call of {@link #of}. This makes
+ * the condition observable, because the CPS interpreter exposes only calls and comparisons.
  */
 public final class Truth extends CodeVisitorSupport {
 
     Truth() {}
 
-    /** The value, as it is. */
+    /** Returns the value unchanged. */
     public static Object of(Object value) {
         return value;
     }
@@ -76,7 +76,7 @@ public final class Truth extends CodeVisitorSupport {
         return located(new BooleanExpression(operand(condition.getExpression())), condition);
     }
 
-    /** An expression whose value is kept: only {@code !x} and {@code x ? a : b} have a condition inside. */
+    /** Rewrites an expression whose value is used. Only {@code !x} and {@code x ? a : b} contain a condition. */
     private static Expression value(Expression expression) {
         if (expression instanceof TernaryExpression choice && !(choice instanceof ElvisOperatorExpression)) {
             return located(
@@ -89,7 +89,7 @@ public final class Truth extends CodeVisitorSupport {
         return expression instanceof NotExpression ? operand(expression) : expression;
     }
 
-    /** An expression of which only the truth counts. */
+    /** Rewrites an expression that is used only as a boolean. */
     private static Expression operand(Expression value) {
         if (value instanceof NotExpression not) {
             return located(new NotExpression(operand(not.getExpression())), not);

@@ -1,2 +1,2 @@
-/** Finds what is wrong with a Jenkinsfile before it runs. */
+/** Static checks of a Jenkinsfile before it runs. */
 package io.jenkins.plugins.greyrelease.pipeline.check;

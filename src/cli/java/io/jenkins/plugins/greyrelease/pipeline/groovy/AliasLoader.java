@@ -20,8 +20,8 @@ import org.codehaus.groovy.control.CompilationUnit;
 import org.codehaus.groovy.control.CompilerConfiguration;
 
 /**
- * Gives scripts our own classes where they name Jenkins', such as in {@code catch (FlowInterruptedException e)}, and
- * one that stands for all others that only a Jenkins or a missing library has.
+ * Resolves Jenkins class names in scripts, as in {@code catch (FlowInterruptedException e)}, to this project's
+ * equivalents. Other classes that exist only in Jenkins or in a missing library resolve to a placeholder class.
  */
 final class AliasLoader extends GroovyClassLoader {
 
@@ -33,12 +33,18 @@ final class AliasLoader extends GroovyClassLoader {
             "net.sf.json.JSONArray", JsonArray.class,
             "Result", BuildResult.class);
 
-    /** The compiler also asks for names such as {@code hudson.model.Result.FAILURE}, which is a property. */
+    /**
+     * Matches Jenkins class names. It excludes constants, because the compiler also looks up names such as
+     * {@code hudson.model.Result.FAILURE}.
+     */
     private static final Pattern OF_JENKINS =
             Pattern.compile("(([a-z]\\w*\\.)*(hudson|jenkins)|org\\.jenkinsci|com\\.cloudbees|org\\.csanchez)"
                     + "\\.([a-z][A-Za-z0-9_]*\\.)*[A-Z]\\w*[a-z]\\w*([.$][A-Z]\\w*[a-z]\\w*)*");
 
-    /** Libraries that Jenkins and its plugins bring, as far as they are not here. */
+    /**
+     * Matches classes of libraries that Jenkins and its plugins bundle. They are assumed if they are not on the class
+     * path.
+     */
     private static final Pattern OF_ITS_LIBRARIES =
             Pattern.compile("(net\\.sf|org\\.(apache|jvnet|kohsuke|yaml|jfrog|joda|json|springframework|acegisecurity)"
                     + "|com\\.(google|offbytwo|squareup)|javaposse|javax|okhttp3)"
@@ -46,14 +52,16 @@ final class AliasLoader extends GroovyClassLoader {
 
     private static final String LANG = "org.apache.commons.lang.";
 
-    /** Jenkins imports {@code hudson.model} and {@code jenkins.model}; these are what scripts use of them. */
+    /**
+     * The commonly used classes of {@code hudson.model} and {@code jenkins.model}, which Jenkins imports by default.
+     */
     private static final Pattern SHORT =
             Pattern.compile("(Jenkins|Hudson|Cause|CauseAction|CauseOfInterruption|User|Run|Job"
                     + "|Item|Node|Computer|Executor|ParametersAction|(String|Boolean|Text|Password)ParameterValue"
                     + "|ParameterDefinition|ParametersDefinitionProperty|AbstractBuild|AbstractProject|FreeStyleProject)"
                     + "([.$][A-Z]\\w*[a-z]\\w*)?");
 
-    /** What is here, whatever it is called. */
+    /** Packages that are on the class path although their names match the Jenkins pattern. */
     private static final List<String> OWN = List.of("com.cloudbees.groovy.", "io.jenkins.plugins.greyrelease.");
 
     private final Set<String> imported = new TreeSet<>();
@@ -66,15 +74,15 @@ final class AliasLoader extends GroovyClassLoader {
         super(parent, configuration);
     }
 
-    /** Takes classes of Jenkins and its plugins for granted. */
+    /** Assumes that the classes of Jenkins and its plugins exist. */
     void assumeJenkins() {
         jenkins = true;
     }
 
     /**
-     * A script imports a class by its name.
+     * Registers a single-class import.
      *
-     * @param library whether a shared library is missing that may have it
+     * @param library whether a missing shared library might provide the class
      */
     void imported(String name, boolean library) {
         if (library || (jenkins && OF_JENKINS.matcher(name).matches())) {
@@ -82,12 +90,12 @@ final class AliasLoader extends GroovyClassLoader {
         }
     }
 
-    /** A script imports all of a package: then the compiler looks there for every name that it does not know. */
+    /** Registers a star import. The compiler then looks up every unknown name in that package. */
     void importedAll(String name) {
         packages.add(name);
     }
 
-    /** A shared library has the source of this class. */
+    /** Registers a class whose source is in a shared library. */
     void addLibraryClass(String name) {
         libraryClasses.add(name);
         if (name.contains(".")) {
@@ -104,7 +112,7 @@ final class AliasLoader extends GroovyClassLoader {
                 || libraryPackages.contains(name.replaceFirst("(?<=\\.)[A-Z].*", ""));
     }
 
-    /** Jenkins' own classes are never here, even where something is there to compile against. */
+    /** Whether the class is always assumed. Jenkins' own classes are never used, even if they are on the class path. */
     private boolean isOnlyInJenkins(String name) {
         return jenkins
                 && OWN.stream().noneMatch(name::startsWith)
@@ -134,7 +142,7 @@ final class AliasLoader extends GroovyClassLoader {
             public LookupResult findClassNode(String name, CompilationUnit compilation) {
                 if (isOfLibrary(name)) {
                     LookupResult source = super.findClassNode(name, compilation);
-                    // a library that is missing may use the same package
+                    // A missing library may use the same package.
                     return source == null && imported.contains(name) ? assumed(name) : source;
                 }
                 Class<?> alias = ALIASES.get(name);
@@ -144,7 +152,7 @@ final class AliasLoader extends GroovyClassLoader {
                 if (isOnlyInJenkins(name)) {
                     return assumed(name);
                 }
-                // Jenkins has both versions of this library; what scripts call is in both
+                // Jenkins has both versions of Commons Lang, and the methods that scripts call exist in both.
                 String real = name.startsWith(LANG) ? name.replace(".lang.", ".lang3.") : name;
                 LookupResult there = super.findClassNode(real, compilation);
                 boolean library = jenkins && OF_ITS_LIBRARIES.matcher(name).matches();

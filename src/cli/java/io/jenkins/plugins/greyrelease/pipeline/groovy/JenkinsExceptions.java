@@ -4,12 +4,15 @@ import groovy.lang.GroovyClassLoader;
 import io.jenkins.plugins.greyrelease.pipeline.spi.Interruption;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 
-/** What scripts see as the classes of our exceptions: {@code e.class.simpleName} is as in Jenkins. Thread-safe. */
+/**
+ * Maps this project's exceptions to their Jenkins classes, so that {@code e.class.simpleName} in a script is the same
+ * as in Jenkins. Thread-safe.
+ */
 public final class JenkinsExceptions {
 
     private JenkinsExceptions() {}
 
-    /** The class that Jenkins has for such a failure; that of the failure itself where it is Java's or Groovy's. */
+    /** Returns the class that Jenkins would throw for this failure. Java and Groovy exceptions keep their own class. */
     public static Class<?> classOf(Throwable failure) {
         if (failure instanceof StepFailure) {
             return Stand.ABORT;
@@ -17,7 +20,7 @@ public final class JenkinsExceptions {
         return failure instanceof Interruption ? Stand.INTERRUPTION : failure.getClass();
     }
 
-    /** Made when first asked for: most scripts never ask. */
+    /** Generates the classes lazily, because most scripts never need them. */
     private static final class Stand {
         private static final GroovyClassLoader LOADER = new GroovyClassLoader(JenkinsExceptions.class.getClassLoader());
         private static final Class<?> ABORT = named(StepFailure.JENKINS);

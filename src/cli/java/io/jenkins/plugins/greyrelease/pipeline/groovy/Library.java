@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 @Retention(RetentionPolicy.SOURCE)
 public @interface Library {
 
-    /** Names of shared libraries, each maybe with {@code @version}. */
+    /** The names of shared libraries, each with an optional {@code @version}. */
     String[] value();
 
-    /** As in Jenkins; of no use here. */
+    /** Accepted for compatibility with Jenkins, and ignored. */
     boolean changelog() default true;
 }

@@ -6,7 +6,10 @@ import com.cloudbees.groovy.cps.impl.CpsClosure;
 import java.util.List;
 import org.codehaus.groovy.runtime.InvokerHelper;
 
-/** A closure in a compiled script; knows the one step that Groovy would take for a method of every object. */
+/**
+ * A closure in a compiled script. It redirects {@code sleep} to the step, because Groovy also defines that method on
+ * every object.
+ */
 public final class PipelineClosure extends CpsClosure {
 
     /** For compiled scripts only. */
@@ -14,7 +17,7 @@ public final class PipelineClosure extends CpsClosure {
         super(owner, thisObject, parameters, body, capture);
     }
 
-    /** The step; Groovy's own would hold up the rehearsal in real time. */
+    /** Calls the step. Groovy's built-in method would block the rehearsal in real time. */
     public Object sleep(long seconds) {
         return InvokerHelper.invokeMethod(getOwner(), "sleep", seconds);
     }

@@ -23,7 +23,7 @@ import org.codehaus.groovy.control.customizers.ImportCustomizer;
 import org.codehaus.groovy.control.messages.SyntaxErrorMessage;
 import org.codehaus.groovy.syntax.SyntaxException;
 
-/** Compiles Jenkinsfiles and shared libraries so that they can stop at each step. One per run. */
+/** Compiles Jenkinsfiles and shared libraries so that they can be suspended at each step. One instance per run. */
 public final class PipelineCompiler {
 
     private final CompilerConfiguration configuration = new CompilerConfiguration();
@@ -36,7 +36,7 @@ public final class PipelineCompiler {
      */
     public PipelineCompiler(Class<? extends Script> base) {
         configuration.setScriptBaseClass(base.getName());
-        // a Jenkinsfile that is only read must not load anything from anywhere
+        // Disable @Grab, because compiling a Jenkinsfile must not download anything.
         configuration.setDisabledGlobalASTTransformations(Set.of("groovy.grape.GrabAnnotationTransformation"));
         configuration.setSourceEncoding(StandardCharsets.UTF_8.name());
         configuration.addCompilationCustomizers(
@@ -45,30 +45,31 @@ public final class PipelineCompiler {
         loader = new AliasLoader(base.getClassLoader(), configuration);
     }
 
-    /** Where stack traces are turned into places. */
+    /** Maps stack traces to source positions. */
     public SourcePlaces places() {
         return places;
     }
 
-    /** Finds the classes that were compiled, and those of {@link #addSources}. */
+    /** The loader of the compiled classes and of those added by {@link #addSources}. */
     public ClassLoader loader() {
         return loader;
     }
 
-    /** Takes classes of Jenkins and its plugins for granted where scripts name them. */
+    /** Assumes that the classes of Jenkins and its plugins exist. */
     public void assumeJenkins() {
         loader.assumeJenkins();
     }
 
-    /** A script imports all classes of a package, whose name ends with a dot. */
+    /** Registers a star import. The package name ends with a dot. */
     public void importedAll(String name) {
         loader.importedAll(name);
     }
 
     /**
-     * A script imports a class; one that nobody has is taken for granted if it is of Jenkins, or may be of a library.
+     * Registers a single-class import. A missing class is assumed if it belongs to Jenkins or may belong to a missing
+     * library.
      *
-     * @param library whether a shared library is missing that may have it
+     * @param library whether a missing shared library might provide the class
      */
     public void imported(String name, boolean library) {
         loader.imported(name, library);
@@ -80,9 +81,9 @@ public final class PipelineCompiler {
     }
 
     /**
-     * Lets scripts use the classes whose sources are under {@code folder}.
+     * Lets scripts use the classes whose sources are under a directory.
      *
-     * @param shownAs the folder's name in messages
+     * @param shownAs the directory's name in messages
      */
     public void addSources(Path folder, String shownAs) {
         if (!Files.isDirectory(folder)) {
@@ -117,7 +118,7 @@ public final class PipelineCompiler {
     /**
      * Compiles a script.
      *
-     * @param shownAs its name in messages
+     * @param shownAs the script's name in messages
      * @throws UsageError on the first syntax error
      */
     public Class<? extends Script> compile(String text, String shownAs) {
@@ -128,7 +129,7 @@ public final class PipelineCompiler {
         return type.asSubclass(Script.class);
     }
 
-    /** Compiles a part of our own: no place in it is ever shown. */
+    /** Compiles a built-in script, whose positions never appear in messages. */
     public Class<? extends Script> compileHidden(String text, String name) {
         GroovyCodeSource source = new GroovyCodeSource(text, name, "/groovy/shell");
         return parse(() -> loader.parseClass(source, false), name).asSubclass(Script.class);

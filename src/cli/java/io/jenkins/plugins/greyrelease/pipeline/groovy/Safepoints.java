@@ -2,10 +2,13 @@ package io.jenkins.plugins.greyrelease.pipeline.groovy;
 
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepFailure;
 
-/** Called by compiled scripts at each loop and method, so that a loop that never waits is ended with a message. */
+/**
+ * Called by compiled scripts in each loop iteration and method call, so that an endless loop without steps fails with a
+ * message.
+ */
 public final class Safepoints {
 
-    /** More passes than any sane script makes between two steps. */
+    /** More passes than any reasonable script makes between two steps. */
     static final int MOST = 500_000;
 
     private static final ThreadLocal<int[]> PASSED = ThreadLocal.withInitial(() -> new int[1]);
@@ -21,7 +24,7 @@ public final class Safepoints {
         }
     }
 
-    /** Starts the time again; called whenever a script continues. */
+    /** Resets the counter. Called whenever a script resumes. */
     public static void reset() {
         PASSED.get()[0] = 0;
     }

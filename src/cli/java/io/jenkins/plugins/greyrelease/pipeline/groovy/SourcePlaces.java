@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Finds places of the Jenkinsfile in stack traces. A JVM stack trace knows lines only, so our compiled scripts carry
- * the column in the upper bits of the line number.
+ * Finds Jenkinsfile positions in stack traces. A JVM stack trace has only line numbers, so compiled scripts encode the
+ * column in the upper bits of the line number.
  *
- * <p>Example: line 3, column 7 is carried as 3 + 7·2²⁰ = 7340035.
+ * <p>Example: line 3, column 7 is encoded as 3 + 7·2²⁰ = 7340035.
  */
 public final class SourcePlaces {
 
@@ -20,12 +20,12 @@ public final class SourcePlaces {
 
     private final Map<String, String> shownNames = new TreeMap<>();
 
-    /** Shows the source that is compiled as {@code file} under another name. */
+    /** Sets the display name of the source that is compiled as {@code file}. */
     void show(String file, String as) {
         shownNames.put(file, as);
     }
 
-    /** What messages call the source that is compiled as {@code file}. */
+    /** Returns the display name of the source that is compiled as {@code file}. */
     public String shown(String file) {
         return shownNames.getOrDefault(file, file);
     }
@@ -35,7 +35,7 @@ public final class SourcePlaces {
         return line <= 0 ? line : line | Math.min(Math.max(column, 0), MOST_COLUMNS) << LINE_BITS;
     }
 
-    /** The innermost place in a source of ours. */
+    /** The innermost position in a registered source. */
     public Optional<Position> innermost(List<StackTraceElement> trace) {
         return trace.stream()
                 .filter(e ->
@@ -44,7 +44,7 @@ public final class SourcePlaces {
                 .map(this::decode);
     }
 
-    /** The innermost place at which {@code failure} or, failing that, its cause was thrown. */
+    /** The innermost position at which {@code failure} was thrown, or else the position of its cause. */
     public Optional<Position> of(Throwable failure) {
         Optional<Position> own = innermost(Arrays.asList(failure.getStackTrace()));
         return own.isPresent() || failure.getCause() == null ? own : of(failure.getCause());

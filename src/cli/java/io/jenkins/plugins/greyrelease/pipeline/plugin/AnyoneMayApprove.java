@@ -6,7 +6,7 @@ import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import java.util.Optional;
 
-/** Where nobody has been seen to log in: whoever answers is taken for the right person. */
+/** The approver directory for runs without authentication. Anyone who answers is accepted as an approver. */
 public enum AnyoneMayApprove implements ApproverDirectory {
     MAY;
 
@@ -20,7 +20,7 @@ public enum AnyoneMayApprove implements ApproverDirectory {
         return Optional.empty();
     }
 
-    /** By the name of the account: it is as good as any other here. */
+    /** Identifies the user by the account name, because no better identity is available. */
     @Override
     public Optional<String> known(Account account) {
         return Optional.of(account.proof()).filter(name -> !name.isBlank());

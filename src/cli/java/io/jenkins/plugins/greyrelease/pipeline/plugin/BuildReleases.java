@@ -6,7 +6,7 @@ import io.jenkins.plugins.greyrelease.step.release.ReleaseRun;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The releases that the steps of one build have started, without rollbacks. Used on the pipeline's thread only. */
+/** The releases that the steps of one build have started, excluding rollbacks. Used on the pipeline's thread only. */
 final class BuildReleases {
     private final List<ReleaseRun> runs = new ArrayList<>();
 
@@ -18,7 +18,7 @@ final class BuildReleases {
         runs.add(run);
     }
 
-    /** What the build has released of an app, as seen by the step with this context. */
+    /** The build's releases of an app, as seen by the step with this context. */
     RunReleases seenBy(StepContext context, String namespace, String app) {
         List<ReleaseRun> ofApp = runs.stream()
                 .filter(run -> run.spec().namespace().equals(namespace)

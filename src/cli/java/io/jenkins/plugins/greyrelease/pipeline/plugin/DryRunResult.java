@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What steps give when all goes well, for those that go through a pipeline without carrying it out. */
+/** The values that steps return on success, for dry runs that walk through a pipeline without executing it. */
 public final class DryRunResult {
-    /** Steps that return lists; a pipeline goes through these, and there is nothing in them. */
+    /**
+     * The list-valued result keys of each step. A pipeline may iterate over them, so they are returned as empty lists.
+     */
     private static final Map<String, List<String>> LISTS = Map.of(
             NodeLabelsArgs.SPEC.name(), List.of("changes", "unknown"),
             RackSpreadArgs.SPEC.name(), List.of("apps"));
@@ -17,10 +19,10 @@ public final class DryRunResult {
     private DryRunResult() {}
 
     /**
-     * The value of a call, as far as its arguments tell; an image has no registry yet.
+     * The result of a call, as far as it follows from the arguments. Image names have no registry yet.
      *
-     * @param step its name
-     * @param given its arguments, found good
+     * @param step the step name
+     * @param given the validated arguments
      */
     public static Object of(String step, Map<String, Object> given) {
         if (step.equals(StepCatalog.BUILD_IMAGE.name())) {

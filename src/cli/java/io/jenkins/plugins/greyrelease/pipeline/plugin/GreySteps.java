@@ -4,14 +4,14 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepRegistry;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 
-/** All steps of the plugin, for a pipeline. */
+/** Registers all of the plugin's steps for a pipeline. */
 public final class GreySteps {
     private GreySteps() {}
 
     /**
-     * Adds them.
+     * Adds the plugin's steps to a registry.
      *
-     * @param hosts makes the surroundings of each call
+     * @param hosts creates the host for each call
      */
     public static StepRegistry addTo(StepRegistry steps, StepHost.Factory hosts) {
         StepRegistry all = steps;

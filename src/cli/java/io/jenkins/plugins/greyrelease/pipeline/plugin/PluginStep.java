@@ -12,12 +12,14 @@ import io.jenkins.plugins.greyrelease.step.StepOutcome;
 import io.jenkins.plugins.greyrelease.step.StepSpec;
 import java.util.Optional;
 
-/** A step of ours in a pipeline: its name and parameters, and what becomes of the run when it ends. */
+/**
+ * The base class of the plugin's steps in a pipeline. It declares the name and parameters, and applies the step's
+ * outcome to the run.
+ */
 public abstract class PluginStep implements StepHandler {
     protected final StepSpec step;
     private final CallSpec spec;
 
-    /** With the name and the parameters of a step. */
     protected PluginStep(StepSpec step) {
         this.step = step;
         spec = spec(step);
@@ -28,7 +30,10 @@ public abstract class PluginStep implements StepHandler {
         return spec;
     }
 
-    /** What is required or of the wrong type, the step's own arguments say, all of it together. */
+    /**
+     * Declares every parameter as optional and untyped, because the step's own argument parser reports all missing and
+     * mistyped arguments together.
+     */
     private static CallSpec spec(StepSpec step) {
         CallSpec spec = CallSpec.step(step.name());
         for (var parameter : step.parameters()) {
@@ -43,7 +48,7 @@ public abstract class PluginStep implements StepHandler {
         return step.takesBlock() ? spec.withOptionalBlock() : spec;
     }
 
-    /** Ends the call as the outcome says. */
+    /** Ends the call according to the outcome. */
     static void end(StepContext context, StepOutcome outcome, Optional<Throwable> fromBlock) {
         switch (outcome.status()) {
             case SUCCESS -> context.succeed(outcome.returned());
@@ -67,7 +72,7 @@ public abstract class PluginStep implements StepHandler {
         }
     }
 
-    /** Ends the call that a host belongs to, as the work ended: with an outcome, or broken. */
+    /** Ends the host's call with the outcome of its work, or with the exception that the work threw. */
     static void end(StepHost host, StepOutcome outcome, Throwable broken) {
         if (broken != null) {
             fail(host.context(), broken);

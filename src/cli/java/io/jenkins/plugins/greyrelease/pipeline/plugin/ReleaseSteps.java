@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The steps that release something, and the question to people, carried out with the host's clusters and people. */
+/** The release steps and the approval step. They run with the host's clusters and approvers. */
 final class ReleaseSteps {
     private ReleaseSteps() {}
 
-    /** A step of ours that needs a host. */
+    /** A plugin step that needs a host. */
     private abstract static class Hosted extends PluginStep {
         private final StepHost.Factory hosts;
 
@@ -35,7 +35,7 @@ final class ReleaseSteps {
         abstract void start(StepContext context, Map<String, Object> given, StepHost host);
     }
 
-    /** A step that releases something. */
+    /** A step that runs a release. */
     static final class Releasing extends Hosted {
         Releasing(StepSpec step, StepHost.Factory hosts) {
             super(step, hosts);

@@ -44,10 +44,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * The surroundings of one call of a grey step in a pipeline, as far as they are the same everywhere: the log, the files
- * and the block.
+ * The environment of one call of a plugin step in a pipeline. This base class has the parts that all hosts share: the
+ * log, the files and the block.
  *
- * <p>Threads: what concerns the pipeline is done by {@link #pipeline}; calls come from any thread.
+ * <p>Methods may be called on any thread. Work that touches the pipeline runs on {@link #pipeline}.
  */
 public abstract class StepHost implements StepEnvironment, ApprovalHost {
     private final StepSpec step;
@@ -56,7 +56,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
     private Throwable lastFailure;
     private ApprovalRun approval;
 
-    /** Makes the surroundings of each call. */
+    /** Creates the host for each call. */
     @FunctionalInterface
     public interface Factory {
         /** @param body the block of the call, or null */
@@ -70,12 +70,10 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
         this.body = body;
     }
 
-    /** The step that is called. */
     protected final StepSpec step() {
         return step;
     }
 
-    /** The call. */
     protected final StepContext context() {
         return context;
     }
@@ -106,37 +104,37 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
         return BuildReleases.of(context).seenBy(context, namespace, app);
     }
 
-    /** Runs what concerns the pipeline, one after the other, where its steps run. */
+    /** A serial executor on the thread that runs the pipeline's steps. */
     protected abstract Executor pipeline();
 
-    /** About to release, with all arguments known. */
+    /** Called before a release starts, once all arguments are known. */
     protected void releases(ReleaseSpec spec) {
-        // only some hosts have anything to say to it
+        // Optional hook.
     }
 
-    /** About to do something that is no release, with good arguments. */
+    /** Called before a task other than a release starts, after its arguments were validated. */
     protected void begins() {
-        // as above
+        // Optional hook.
     }
 
-    /** Does it, after {@link #begins}. */
+    /** Starts the task. Called after {@link #begins}. */
     protected CompletableFuture<StepOutcome> start(TaskRunner work) {
         return work.start();
     }
 
     /**
-     * About to ask people.
+     * Called before an approval is requested.
      *
-     * @throws io.jenkins.plugins.greyrelease.step.RefusedException if it cannot ask like that
+     * @throws io.jenkins.plugins.greyrelease.step.RefusedException if this host does not support these arguments
      */
     protected void approves(ManualApprovalArgs args) {
-        // as above
+        // Optional hook.
     }
 
     /**
-     * Asks people.
+     * Requests an approval.
      *
-     * @return ends when it is decided, or {@link #stopped} says that the run stops
+     * @return completes when the approval is decided or {@link #stopped} is called
      */
     final CompletableFuture<StepOutcome> approve(ManualApprovalArgs args) {
         ApprovalTickets.objection(args, services()).ifPresent(why -> {
@@ -169,20 +167,20 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
         return answer;
     }
 
-    /** The approval that this call asks for; null: it does not. */
+    /** The approval that this call has requested, or null. */
     protected final ApprovalRun approval() {
         return approval;
     }
 
-    /** The run stops. */
+    /** Withdraws the approval because the run is being stopped. */
     final void stopped(String why) {
         approval.withdraw(Message.plain(why));
     }
 
-    /** The release of this id, while it is under way in this process. */
+    /** The release with this id, if it is in progress in this process. */
     protected abstract Optional<Release> release(String id);
 
-    /** A vote is bound to the batch whose check asks for it. */
+    /** A vote is bound to the batch whose check requested it. */
     @Override
     public VoteSubject ballot() {
         return ApprovalNotes.ballot(batch());
@@ -211,14 +209,14 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
         return ApprovalTickets.of(args, this::services, run(), ids(), this);
     }
 
-    /** A run of the block ended. */
+    /** Called after each run of the block. */
     protected void ran(Map<String, String> environment, BodyResult end) {
-        // as above
+        // Optional hook.
     }
 
     /** Ends the step call after its release or task has ended. */
     protected void ended(StepOutcome outcome) {
-        // as above
+        // Optional hook.
     }
 
     @Override
@@ -308,7 +306,7 @@ public abstract class StepHost implements StepEnvironment, ApprovalHost {
         return end.aborted() ? new Verdict.Aborted(reason) : new Verdict.Rejected(reason);
     }
 
-    /** What the block last threw: Jenkins throws it again when the release has ended. */
+    /** The last exception that the block threw. As in Jenkins, it is rethrown when the release has ended. */
     final Optional<Throwable> lastFailure() {
         return Optional.ofNullable(lastFailure);
     }

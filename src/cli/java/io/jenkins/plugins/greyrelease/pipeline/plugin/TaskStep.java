@@ -11,8 +11,8 @@ import io.jenkins.plugins.greyrelease.step.catalog.StepCatalog;
 import java.util.Map;
 
 /**
- * A step that does something in clusters and is no release, carried out with the host's clusters. Where its arguments
- * ask for a release, that takes its place.
+ * A step that runs a task other than a release on the host's clusters. If the arguments request a release, the release
+ * runs instead.
  */
 final class TaskStep extends PluginStep {
     private final StepHost.Factory hosts;

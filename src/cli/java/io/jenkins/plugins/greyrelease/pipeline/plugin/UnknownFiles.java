@@ -20,8 +20,9 @@ public final class UnknownFiles {
     private UnknownFiles() {}
 
     /**
-     * The arguments of a release without such files. If no other change is left, an annotation of the pod template
-     * takes their place, so that batches and checks still run. In a real run, the arguments are returned unchanged.
+     * Returns the arguments of a release without the unknown files. If no other change is left, a pod template
+     * annotation replaces them, so that batches and checks still run. In a real run, the arguments are returned
+     * unchanged.
      */
     public static Map<String, Object> replaced(StepContext context, StepSpec step, Map<String, Object> given) {
         if (!(ReleaseRequest.of(step, given) instanceof ReleaseRequest.Canary request)) {

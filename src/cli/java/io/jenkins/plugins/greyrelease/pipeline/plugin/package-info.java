@@ -1,4 +1,2 @@
-/**
- * The plugin's own steps in a Jenkinsfile that {@code grey} carries out itself, over simulated clusters or real ones.
- */
+/** The plugin's steps for a Jenkinsfile that {@code grey} runs itself, on simulated or real clusters. */
 package io.jenkins.plugins.greyrelease.pipeline.plugin;

@@ -1,9 +1,10 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
-/** Stands for exceptions that only a Jenkins or a shared library has: nothing throws it but a script. */
+/**
+ * A placeholder for exception classes that exist only in Jenkins or a missing shared library. Only scripts throw it.
+ */
 public final class AssumedException extends RuntimeException {
 
-    /** As most exceptions are made. */
     public AssumedException(String message) {
         super(message);
     }

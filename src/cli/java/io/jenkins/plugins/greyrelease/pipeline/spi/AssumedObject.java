@@ -2,22 +2,20 @@ package io.jenkins.plugins.greyrelease.pipeline.spi;
 
 import java.util.LinkedHashMap;
 
-/**
- * An object of a class that only a Jenkins has, or a shared library that is not at hand: stands for every such class.
- */
+/** A placeholder for every class that exists only in Jenkins or a missing shared library. */
 public final class AssumedObject extends AssumedValue {
 
-    /** For scripts, whatever they construct it with. */
+    /** Accepts any constructor arguments from scripts. */
     public AssumedObject(Object... arguments) {
         super("object", new LinkedHashMap<>());
     }
 
-    /** For Groovy, which asks for static methods that are not there by this name. */
+    /** Groovy calls this hook for missing static methods. */
     public static Object $static_methodMissing(String method, Object arguments) {
         return of(method + "()");
     }
 
-    /** As above, for constants. */
+    /** Groovy calls this hook for missing static properties. */
     public static Object $static_propertyMissing(String property) {
         return new StaticMember(property);
     }

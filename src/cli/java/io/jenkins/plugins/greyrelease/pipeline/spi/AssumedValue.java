@@ -7,28 +7,29 @@ import java.util.Map;
 import org.codehaus.groovy.runtime.InvokerHelper;
 
 /**
- * What only a Jenkins knows, such as the result of another plugin's step. Whatever a script asks of it has an answer,
- * as unknown as itself, but for what is known. As text it is its name, and has the methods of text.
+ * A placeholder for a value that only Jenkins could provide, such as the result of another plugin's step. Every
+ * property and method returns another placeholder, except for the known properties. As a string, the value is its name
+ * and supports the methods of {@code String}.
  */
 public class AssumedValue extends GroovyObjectSupport {
     private final String name;
     private final Map<String, Object> known;
 
     /**
-     * A value of which something may be known.
+     * Creates a value with some known properties.
      *
-     * @param known its properties; a script may change them
+     * @param known the known properties; a script may change them
      */
     public static AssumedValue of(String name, Map<String, ?> known) {
         return new AssumedValue(name, new LinkedHashMap<>(known));
     }
 
-    /** A value of which nothing is known. */
+    /** Creates a value without known properties. */
     public static AssumedValue of(String name) {
         return of(name, Map.of());
     }
 
-    /** For values that do more than answer. */
+    /** For subclasses with additional behaviour. */
     protected AssumedValue(String name) {
         this(name, new LinkedHashMap<>());
     }
@@ -38,7 +39,7 @@ public class AssumedValue extends GroovyObjectSupport {
         this.known = known;
     }
 
-    /** The same, of which more is known. */
+    /** Returns a copy with additional known properties. */
     public AssumedValue with(Map<?, ?> more) {
         Map<String, Object> all = new LinkedHashMap<>(known);
         more.forEach((key, value) -> all.put(String.valueOf(key), value));
@@ -58,7 +59,7 @@ public class AssumedValue extends GroovyObjectSupport {
         known.put(property, value);
     }
 
-    /** One of its items. */
+    /** Implements Groovy's subscript operator. */
     public Object getAt(Object key) {
         return key instanceof CharSequence ? getProperty(key.toString()) : of(name + "[" + key + "]");
     }
@@ -76,14 +77,14 @@ public class AssumedValue extends GroovyObjectSupport {
         return hasAsText(method, arguments) ? asText(method, arguments) : of(name + "." + method + "()");
     }
 
-    /** Whether text has such a method. */
+    /** Whether {@code String} has this method. */
     protected final boolean hasAsText(String method, Object arguments) {
         return !InvokerHelper.getMetaClass(String.class)
                 .respondsTo(name, method, (Object[]) arguments)
                 .isEmpty();
     }
 
-    /** {@code status} for {@code getStatus}; empty for a method that reads no property. */
+    /** Returns {@code status} for {@code getStatus}, or an empty string if the method is not a getter. */
     private static String property(String method) {
         return method.length() > 3 && method.startsWith("get")
                 ? Character.toLowerCase(method.charAt(3)) + method.substring(4)
@@ -94,7 +95,7 @@ public class AssumedValue extends GroovyObjectSupport {
         try {
             return InvokerHelper.invokeMethod(name, method, arguments);
         } catch (NumberFormatException e) {
-            // what is read as a number is one in Jenkins
+            // The real value in Jenkins would parse as a number.
             return 0;
         }
     }

@@ -1,29 +1,28 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
 /**
- * How many steps a block ran, by how much they prove.
+ * Counts the steps that a block ran, by kind of evidence.
  *
- * @param real carried out against the simulation
- * @param answered outside effects with an answer from the rehearsal file
- * @param assumed outside effects that were taken to succeed
- * @param flow steps that check nothing: echo, stage, withEnv and the like
+ * @param real steps executed against the simulation
+ * @param answered external effects with an answer from the rehearsal file
+ * @param assumed external effects that were assumed to succeed
+ * @param flow steps that check nothing, such as echo, stage and withEnv
  */
 public record AssumptionTally(int real, int answered, int assumed, int flow) {
 
-    /** Nothing yet. */
     public static final AssumptionTally NONE = new AssumptionTally(0, 0, 0, 0);
 
-    /** Whether everything that could have checked something was assumed: a verdict of "flow only". */
+    /** Whether every step that could have checked something was assumed. The verdict is then "flow only". */
     public boolean assumedOnly() {
         return assumed > 0 && real == 0 && answered == 0;
     }
 
-    /** Whether there was a step that could have failed for what it found. */
+    /** Whether any step ran that could have detected a problem. */
     public boolean proves() {
         return real + answered + assumed > 0;
     }
 
-    /** One more step of a kind. */
+    /** Counts one more step. */
     public AssumptionTally plus(Evidence evidence) {
         return new AssumptionTally(
                 real + (evidence == Evidence.REAL ? 1 : 0),

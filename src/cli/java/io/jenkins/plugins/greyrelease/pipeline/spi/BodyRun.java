@@ -1,14 +1,14 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
-/** One run of a block that is under way. */
+/** A block that is running. */
 public interface BodyRun {
 
     /**
-     * Ends it: the innermost steps are stopped, and the outcome follows as usual once they have. Harmless after the
-     * end.
+     * Stops the innermost steps. The outcome is reported as usual once they have stopped. Does nothing if the block has
+     * ended.
      */
     void cancel(Interruption why);
 
-    /** Lets it go without waiting for its end; nothing of it runs any more and its outcome is not reported. */
+    /** Abandons the block without waiting for it. None of its code runs any more, and its outcome is not reported. */
     void kill();
 }

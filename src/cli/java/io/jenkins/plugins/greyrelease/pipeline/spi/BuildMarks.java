@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Collects the results that steps give the build inside the checks of releases. It notices exactly what the plugin can
- * notice in Jenkins.
+ * Collects the build results that steps set inside the checks of releases. It detects exactly the cases that the plugin
+ * can detect in Jenkins.
  *
  * @param checks the enclosing checks, innermost first
  * @param inParallel whether this is inside a branch of {@code parallel}
@@ -47,12 +47,15 @@ public record BuildMarks(List<Check> checks, boolean inParallel) {
         return new BuildMarks(checks, true);
     }
 
-    /** Records the result that a step has given the build. */
+    /** Records a build result that a step has set. */
     public void add(BuildResult result, String step) {
         checks.forEach(check -> check.add(result, step));
     }
 
-    /** Records an assignment that has made the build's result worse. Jenkins does not record in which branch it was. */
+    /**
+     * Records an assignment that has made the build's result worse. Jenkins does not record which parallel branch made
+     * the assignment.
+     */
     public void addAssigned(BuildResult result) {
         checks.stream().filter(check -> !check.inParallel).forEach(check -> check.add(result, BuildMark.SCRIPT));
     }

@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.pipeline.spi;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** How a build stands, from good to bad, as Jenkins orders it. */
+/** The result of a build, from best to worst in Jenkins' order. */
 public enum BuildResult {
     SUCCESS,
     UNSTABLE,
@@ -11,7 +11,7 @@ public enum BuildResult {
     NOT_BUILT,
     ABORTED;
 
-    /** The worse of both. */
+    /** Returns the worse of the two results. */
     public BuildResult worse(BuildResult other) {
         return compareTo(other) >= 0 ? this : other;
     }
@@ -21,7 +21,7 @@ public enum BuildResult {
         return Arrays.stream(values()).filter(r -> r.name().equals(name)).findFirst();
     }
 
-    /** As {@code Result.fromString} of Jenkins: in any case of letters, and a failure if it does not know the word. */
+    /** Like Jenkins' {@code Result.fromString}: ignores case, and returns FAILURE for an unknown name. */
     public static BuildResult fromString(String word) {
         return Arrays.stream(values())
                 .filter(result -> result.name().equalsIgnoreCase(word))

@@ -1,19 +1,19 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
 /**
- * A mistake in a call that Jenkins finds when it gets there, and not before the run: what ran until then has run, and
- * {@code post} follows.
+ * An error in a call that Jenkins detects only when it reaches the call. The preceding steps have run, and {@code post}
+ * still runs.
  */
 public interface CallMistake {
 
-    /** There is no such step; in Jenkins too, {@code catch (Exception e)} does not catch this. */
+    /** The step does not exist. As in Jenkins, {@code catch (Exception e)} does not catch this error. */
     final class NoStep extends Error implements CallMistake {
         public NoStep(String message) {
             super(message);
         }
     }
 
-    /** The step cannot take the arguments. */
+    /** The arguments are invalid for the step. */
     final class BadArguments extends IllegalArgumentException implements CallMistake {
         public BadArguments(String message) {
             super(message);

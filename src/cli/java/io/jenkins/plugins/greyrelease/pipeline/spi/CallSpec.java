@@ -6,15 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Name and parameters of a step; immutable, made with {@link #step}.
+ * The name and parameters of a step. Immutable; build one with {@link #step}.
  *
- * @param sole the parameter that a single unnamed argument means, if there is one
- * @param params by name, in order
+ * @param sole the parameter that a single unnamed argument sets, if any
+ * @param params the parameters by name, in order
  * @param open whether names beyond {@code params} are allowed
- * @param block whether a trailing block must, may or must not be there
- * @param onNode whether it needs a {@code node} around it
- * @param evidence what a call proves; {@link Evidence#REAL} unless said otherwise
- * @param refusal why nobody may call it here, although Jenkins has it; a call is a mistake of the Jenkinsfile
+ * @param block whether a trailing block is required, optional or forbidden
+ * @param onNode whether the step must be inside a {@code node}
+ * @param evidence what a call proves; {@link Evidence#REAL} by default
+ * @param refusal the reason why the step is forbidden here although Jenkins has it; calling it is an error in the
+ *     Jenkinsfile
  */
 public record CallSpec(
         String name,
@@ -26,7 +27,7 @@ public record CallSpec(
         Evidence evidence,
         Optional<String> refusal) {
 
-    /** The parameter of a step that takes whatever it is given, named or not. */
+    /** The parameter name for a step that accepts any arguments, named or positional. */
     public static final String ANYTHING = "arguments";
 
     /** Whether a step takes a trailing block. */
@@ -36,7 +37,7 @@ public record CallSpec(
         REQUIRED
     }
 
-    /** What a parameter accepts. */
+    /** The type of a parameter. */
     public enum Type {
         STRING,
         INTEGER,
@@ -48,71 +49,70 @@ public record CallSpec(
         ANY
     }
 
-    /** One parameter. */
     public record Param(String name, Type type, boolean required) {}
 
-    /** A step without parameters or block, to begin with. */
+    /** Creates a spec without parameters or block. */
     public static CallSpec step(String name) {
         return new CallSpec(
                 name, Optional.empty(), Map.of(), false, Block.NONE, false, Evidence.REAL, Optional.empty());
     }
 
-    /** With a required parameter, which a single unnamed argument means. */
+    /** Adds a required parameter that a single unnamed argument sets. */
     public CallSpec sole(String param, Type type) {
         return with(new Param(param, type, true), Optional.of(param));
     }
 
-    /** With an optional parameter, which a single unnamed argument means. */
+    /** Adds an optional parameter that a single unnamed argument sets. */
     public CallSpec soleOptional(String param, Type type) {
         return with(new Param(param, type, false), Optional.of(param));
     }
 
-    /** With a required parameter. */
+    /** Adds a required parameter. */
     public CallSpec required(String param, Type type) {
         return with(new Param(param, type, true), sole);
     }
 
-    /** With an optional parameter. */
+    /** Adds an optional parameter. */
     public CallSpec optional(String param, Type type) {
         return with(new Param(param, type, false), sole);
     }
 
-    /** With a block that must be there. */
+    /** Requires a block. */
     public CallSpec withBlock() {
         return new CallSpec(name, sole, params, open, Block.REQUIRED, onNode, evidence, refusal);
     }
 
-    /** With a block that may be there. */
+    /** Allows a block. */
     public CallSpec withOptionalBlock() {
         return new CallSpec(name, sole, params, open, Block.OPTIONAL, onNode, evidence, refusal);
     }
 
-    /** With any other parameter too. */
+    /** Allows undeclared parameters. */
     public CallSpec anyParameters() {
         return new CallSpec(name, sole, params, true, block, onNode, evidence, refusal);
     }
 
-    /** Only inside a {@code node}. */
+    /** Requires an enclosing {@code node}. */
     public CallSpec needsNode() {
         return new CallSpec(name, sole, params, open, block, true, evidence, refusal);
     }
 
-    /** Proves nothing: it only steers the flow. */
+    /** Marks the step as control flow that proves nothing. */
     public CallSpec flow() {
         return new CallSpec(name, sole, params, open, block, onNode, Evidence.FLOW, refusal);
     }
 
-    /** The same step, which must not be called. */
+    /** Forbids calls of the step. */
     public CallSpec refused(String why) {
         return new CallSpec(name, sole, params, open, block, onNode, evidence, Optional.of(why));
     }
 
-    /** What is wrong with a parameter that the step does not have. */
+    /** The error message for an unknown parameter. */
     public String unknownParameter(String wrong) {
         return "no parameter '" + wrong + "'" + ProcessNames.hint(wrong, params.keySet()) + allowed();
     }
 
-    /** All parameters, for the end of a message. */
+    /** Lists all parameters, for the end of a message. */
     public String allowed() {
         return params.isEmpty() ? " (it has none)" : " (" + String.join(", ", params.keySet()) + ")";
     }

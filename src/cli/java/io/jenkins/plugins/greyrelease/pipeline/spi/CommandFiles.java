@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files that commands would have written if a rehearsal had run them, as far as the text of the commands shows.
- * Stays empty in a real run.
+ * The files that commands would have written if a rehearsal had run them, inferred from the text of the commands. Stays
+ * empty in a real run.
  */
 public final class CommandFiles {
     private static final Set<String> SHELLS = Set.of("sh", "bat", "powershell", "pwsh");
@@ -38,7 +38,7 @@ public final class CommandFiles {
 
         boolean affects(String path) {
             String target = Workspace.resolve(directory, word);
-            // Names alone are compared too, because a script may change its directory or use absolute paths.
+            // File names alone are compared too, because a script may change its directory or use absolute paths.
             return path.startsWith(target + "/")
                     || target.startsWith(path + "/")
                     || GlobPattern.ofAnt(word.contains("*") ? target : "").test(path)
@@ -50,12 +50,12 @@ public final class CommandFiles {
         }
     }
 
-    /** Those of the build that a step belongs to. */
+    /** Returns the instance for the build that a step belongs to. */
     public static CommandFiles of(StepContext context) {
         return context.build().shared(CommandFiles.class, CommandFiles::new);
     }
 
-    /** Notes a step that was answered instead of being run, if it runs a command. */
+    /** Records the command of a shell step that was answered instead of being run. */
     public void answered(StepContext context, String step, String script) {
         // A real run must never release a placeholder, not even if its commands are skipped.
         if (!SHELLS.contains(step) || context.build().workspace().isReal()) {
@@ -87,7 +87,7 @@ public final class CommandFiles {
         return found.filter(word -> word.matches("[\\w${}./*@+-]+") && !word.matches("\\*+"));
     }
 
-    /** Notes that the pipeline has set the whole content of a file, so that earlier commands no longer matter. */
+    /** Records that the pipeline has set the whole content of a file, so that earlier commands no longer matter. */
     public void replaced(String path) {
         replaced.put(path, writes.size());
     }

@@ -1,13 +1,13 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
-/** How much a step that ran proves. */
+/** The kind of evidence that an executed step provides. */
 public enum Evidence {
-    /** Carried out against the simulation. */
+    /** Executed against the simulation. */
     REAL,
-    /** An outside effect with an answer from the rehearsal file. */
+    /** An external effect with an answer from the rehearsal file. */
     ANSWERED,
-    /** An outside effect that was taken to succeed. */
+    /** An external effect that was assumed to succeed. */
     ASSUMED,
-    /** Checks nothing: echo, stage, withEnv and the like. */
+    /** A step that checks nothing, such as echo, stage or withEnv. */
     FLOW
 }

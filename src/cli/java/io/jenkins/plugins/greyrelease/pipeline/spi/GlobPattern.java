@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Patterns of paths as Ant has them, which Jenkins uses everywhere: {@code **} is any number of folders. */
+/** Ant-style path patterns, as used throughout Jenkins: {@code **} matches any number of directories. */
 public final class GlobPattern {
 
     private GlobPattern() {}
 
-    /** Whether a path fits one of the patterns, which commas separate; letter case counts. */
+    /** Returns a case-sensitive predicate that matches any of the comma-separated patterns. */
     public static Predicate<String> ofAnt(String patterns) {
         List<Pattern> all = Arrays.stream(patterns.split(","))
                 .map(String::strip)

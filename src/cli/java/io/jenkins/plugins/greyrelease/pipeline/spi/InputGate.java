@@ -4,50 +4,48 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Answers {@code input}: a person at the terminal, or a rule. */
+/** Answers the {@code input} step, by prompting at the terminal or by applying a rule. */
 @FunctionalInterface
 public interface InputGate {
 
-    /** Says yes at once, with the default of every parameter. */
+    /** Approves immediately, with the default of every parameter. */
     InputGate ALWAYS = (question, answer) -> answer.accept(Decision.yes("rehearsal", question.defaults()));
 
-    /** Says no at once. */
+    /** Rejects immediately. */
     InputGate NEVER = (question, answer) -> answer.accept(Decision.no("rehearsal"));
 
-    /**
-     * Asks, and returns at once; {@code answer} is called once, at any time, on the scheduler's thread.
-     */
+    /** Asks the question without blocking. {@code answer} is called once, at any time, on the scheduler's thread. */
     void ask(Question question, Consumer<Decision> answer);
 
     /**
-     * What is asked.
+     * An input request.
      *
-     * @param id as given to {@code input}, or the step's id
-     * @param submitters who may answer; empty for anybody
-     * @param defaults value of each asked parameter unless the person gives another
+     * @param id the id passed to {@code input}, or the step's id
+     * @param submitters the users who may answer; empty for anyone
+     * @param defaults the default value of each requested parameter
      */
     record Question(String id, String message, String submitters, Map<String, Object> defaults, Position position) {}
 
     /**
-     * The answer.
+     * The answer to an input request.
      *
-     * @param by who gave it
-     * @param values of the asked parameters
+     * @param by the user who answered
+     * @param values the values of the requested parameters
      * @param comment may be empty
      */
     record Decision(boolean proceed, Optional<String> by, Map<String, Object> values, String comment) {
 
-        /** Go on. */
+        /** A decision to proceed. */
         public static Decision yes(String by, Map<String, Object> values) {
             return new Decision(true, Optional.of(by), values, "");
         }
 
-        /** Stop here. */
+        /** A decision to abort. */
         public static Decision no(String by) {
             return new Decision(false, Optional.of(by), Map.of(), "");
         }
 
-        /** The same with a comment. */
+        /** Returns a copy with a comment. */
         public Decision saying(String said) {
             return new Decision(proceed, by, values, said);
         }

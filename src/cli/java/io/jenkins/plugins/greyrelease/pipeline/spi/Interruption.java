@@ -4,22 +4,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An abort, as opposed to a failure: somebody or something (a timeout, the stop button, a rejected input) ended the
- * work. Jenkins' {@code FlowInterruptedException}.
+ * An abort, as opposed to a failure. It is caused by a timeout, the stop button or a rejected input, for example. The
+ * equivalent of Jenkins' {@code FlowInterruptedException}.
  */
 public final class Interruption extends RuntimeException {
 
-    /** The class that Jenkins throws in its place. */
+    /** The name of the equivalent Jenkins class. */
     public static final String JENKINS = "org.jenkinsci.plugins.workflow.steps.FlowInterruptedException";
 
     private final transient BuildResult result;
     private final boolean actual;
 
     /**
-     * An abort from outside.
+     * Creates an external abort.
      *
-     * @param result what the build becomes if nobody catches this
-     * @param reason who or what ended the work
+     * @param result the build result if the exception is not caught
+     * @param reason the cause of the abort
      */
     public Interruption(BuildResult result, String reason) {
         this(result, reason, true, null);
@@ -31,29 +31,32 @@ public final class Interruption extends RuntimeException {
         this.actual = actual;
     }
 
-    /** What the build becomes if nobody catches this. */
+    /** The build result if the exception is not caught. */
     public BuildResult getResult() {
         return result;
     }
 
-    /** As in Jenkins, what the message says, for people; who stopped the work is known to Jenkins only. */
+    /** Like the Jenkins method. The single cause has the message as its description and a placeholder as its user. */
     public List<AssumedValue> getCauses() {
         return List.of(
                 AssumedValue.of("cause", Map.of("shortDescription", String.valueOf(getMessage()), "user", "SYSTEM")));
     }
 
-    /** As scripts print it in Jenkins. */
+    /** Matches the output in Jenkins. */
     @Override
     public String toString() {
         return getMessage() == null ? JENKINS : JENKINS + ": " + getMessage();
     }
 
-    /** Whether {@code retry} and {@code catchError(catchInterruptions: false)} must let this pass. */
+    /** Whether {@code retry} and {@code catchError(catchInterruptions: false)} must rethrow this exception. */
     public boolean isActualInterruption() {
         return actual;
     }
 
-    /** The same abort as its origin passes it on: an ordinary failure to those around, so that a retry may go on. */
+    /**
+     * Returns the abort as rethrown by the step that caused it. Enclosing steps treat it as an ordinary failure, so
+     * {@code retry} may continue.
+     */
     public Interruption handledByOrigin() {
         return new Interruption(result, getMessage(), false, this);
     }

@@ -7,9 +7,9 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What scripts get for {@code net.sf.json.JSONArray}, the JSON array of Jenkins: a list whose text is JSON. */
+/** The replacement for Jenkins' {@code net.sf.json.JSONArray} in scripts: a list whose {@code toString} is JSON. */
 public final class JsonArray extends ArrayList<Object> {
-    /** Of many values, of a JSON text, or of a single value. */
+    /** Creates an array from a collection, a JSON string or a single value. */
     public static JsonArray fromObject(Object source) {
         Object value = value(source instanceof CharSequence text ? parse(text.toString()) : source);
         if (value instanceof JsonArray array) {
@@ -20,7 +20,10 @@ public final class JsonArray extends ArrayList<Object> {
         return single;
     }
 
-    /** Maps and lists as JSON objects and arrays, texts of Groovy as strings; the rest stays. */
+    /**
+     * Converts maps and collections to JSON objects and arrays, and GStrings to strings. Other values are returned
+     * unchanged.
+     */
     public static Object value(Object source) {
         if (source instanceof JsonObject || source instanceof JsonArray) {
             return source;
@@ -67,7 +70,7 @@ public final class JsonArray extends ArrayList<Object> {
         return !more.isEmpty();
     }
 
-    /** Adds, and returns this array. */
+    /** Adds a value and returns this array. */
     public JsonArray element(Object value) {
         add(value);
         return this;
@@ -85,7 +88,7 @@ public final class JsonArray extends ArrayList<Object> {
         return (JsonArray) get(index);
     }
 
-    /** The JSON of its values, with something between them. */
+    /** Joins the JSON of the values with a separator. */
     public String join(String between) {
         return stream().map(each -> text(each, 0)).collect(Collectors.joining(between));
     }
@@ -95,7 +98,7 @@ public final class JsonArray extends ArrayList<Object> {
         return toString(0);
     }
 
-    /** Over several lines if {@code indent} is more than 0. */
+    /** Pretty-prints if {@code indent} is greater than 0. */
     public String toString(int indent) {
         return text(this, indent);
     }

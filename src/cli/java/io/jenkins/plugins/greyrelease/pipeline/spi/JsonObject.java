@@ -4,10 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What scripts get for {@code net.sf.json.JSONObject}, the JSON object of Jenkins: a map whose text is JSON. */
+/** The replacement for Jenkins' {@code net.sf.json.JSONObject} in scripts: a map whose {@code toString} is JSON. */
 public final class JsonObject extends LinkedHashMap<String, Object> {
 
-    /** Of a map, or of a JSON text; all in it is of these classes too. */
+    /** Creates an object from a map or a JSON string. Nested maps and lists are converted too. */
     public static JsonObject fromObject(Object source) {
         Object value = JsonArray.value(source instanceof CharSequence text ? JsonArray.parse(text.toString()) : source);
         if (value instanceof JsonObject object) {
@@ -26,13 +26,13 @@ public final class JsonObject extends LinkedHashMap<String, Object> {
         more.forEach(this::put);
     }
 
-    /** Puts, and returns this object. */
+    /** Sets a value and returns this object. */
     public JsonObject element(String key, Object value) {
         put(key, value);
         return this;
     }
 
-    /** Puts, or adds to what is there. */
+    /** Sets a value, or appends it in an array if the key already has a value. */
     public JsonObject accumulate(String key, Object value) {
         Object before = get(key);
         if (before == null) {
@@ -91,7 +91,7 @@ public final class JsonObject extends LinkedHashMap<String, Object> {
         return toString(0);
     }
 
-    /** Over several lines if {@code indent} is more than 0. */
+    /** Pretty-prints if {@code indent} is greater than 0. */
     public String toString(int indent) {
         return JsonArray.text(this, indent);
     }

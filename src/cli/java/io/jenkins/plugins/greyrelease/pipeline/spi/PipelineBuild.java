@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** The build as a whole: what {@code currentBuild} shows and {@code env} changes. On the scheduler's thread. */
+/**
+ * The state of a build, which scripts access through {@code currentBuild} and {@code env}. Use it only on the
+ * scheduler's thread.
+ */
 public final class PipelineBuild {
 
     private final Map<String, String> variables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -27,23 +30,19 @@ public final class PipelineBuild {
     private String description;
     private String displayName;
 
-    /**
-     * A build at its start.
-     *
-     * @param previous result of the build before, if there is one
-     */
+    /** @param previous the result of the previous build, if there is one */
     public PipelineBuild(Workspace workspace, Optional<BuildResult> previous) {
         this.workspace = workspace;
         this.previous = previous;
     }
 
-    /** The variables that hold everywhere; names ignore case. */
+    /** The global environment variables. Names are case-insensitive. */
     public Map<String, String> variables() {
         return variables;
     }
 
     /**
-     * Carries out {@code env.NAME = value}. Jenkins stores assignments by their exact spelling and applies them in
+     * Executes {@code env.NAME = value}. Jenkins stores assignments by their exact spelling and applies them in
      * alphabetical order, so {@code env.tag} wins over {@code env.TAG}, whichever was assigned last.
      */
     public void assign(String name, String value) {
@@ -51,12 +50,12 @@ public final class PipelineBuild {
         variables.putAll(assigned);
     }
 
-    /** The build parameters; also variables. */
+    /** The build parameters. They are also available as environment variables. */
     public Map<String, Object> parameters() {
         return parameters;
     }
 
-    /** Sets a parameter that has no value yet, as its definition's default does. */
+    /** Applies a parameter's default, unless the parameter already has a value. */
     public void defaultParameter(String name, Object value) {
         Object given = parameters.getOrDefault(name, value);
         boolean flag = value instanceof Boolean && given instanceof String;
@@ -64,66 +63,65 @@ public final class PipelineBuild {
         variables.putIfAbsent(name, String.valueOf(parameters.get(name)));
     }
 
-    /** The files of the build. */
     public Workspace workspace() {
         return workspace;
     }
 
     /**
-     * Whether a missing file may be there in Jenkins: a step was answered that could have made it, or the repository is
-     * not at hand.
+     * Whether a missing file might exist in Jenkins, because an answered step could have created it or because the
+     * workspace has only part of the repository.
      */
     public boolean mayHaveMoreFiles() {
         return !answered.isEmpty() || !workspace.isWhole();
     }
 
-    /** Who may have made a missing file, for the log. */
+    /** A log phrase that names the possible origin of a missing file. */
     public String makerOfFiles() {
         return answered.isEmpty() ? "the repository has" : "a command has made";
     }
 
-    /** Whether a step that was answered speaks of a file of that name, and so may have made it. */
+    /** Whether an answered step mentions this file name, and so may have created the file. */
     public boolean mayHaveMade(String file) {
         String name = file.substring(file.lastIndexOf('/') + 1);
         return answered.stream().anyMatch(text -> text.contains(name));
     }
 
-    /** A step was answered instead of carried out, with that command or those arguments. */
+    /** Records the command or arguments of a step that was answered instead of executed. */
     public void answered(String text) {
         answered.add(text);
     }
 
-    /** A text stands for a value that nobody knows, such as that of a job's variable. */
+    /** Registers a string as a placeholder for an unknown value, such as a job variable. */
     public void assumedText(String text) {
         assumedTexts.add(text);
     }
 
-    /** Whether a text only stands for a value that nobody knows. */
+    /** Whether a string is a placeholder for an unknown value. */
     public boolean isAssumedText(String text) {
         return assumedTexts.contains(text) || assumedTexts.contains(text.split("[.\\[]", 2)[0]);
     }
 
-    /** Files put aside by {@code stash}, by name. */
+    /** The files saved by {@code stash}, by stash name. */
     public Map<String, Workspace> stashes() {
         return stashes;
     }
 
-    /** State that the calls of one step share within this build; made when first asked for. */
+    /** Returns lazily created state that the calls of a step share within this build. */
     public <T> T shared(Class<T> type, Supplier<T> first) {
         return type.cast(shared.computeIfAbsent(type, t -> first.get()));
     }
 
-    /** Result of the build before. */
+    /** The result of the previous build. */
     public Optional<BuildResult> previous() {
         return previous;
     }
 
-    /** The result, if something has set it; a build without one is a success so far. */
+    /** The result, if one has been set. A build without a result is successful so far. */
     public Optional<BuildResult> result() {
         return result;
     }
 
-    /** Makes the result at least this bad; it never gets better, as in Jenkins. */
+    /** Makes the result at least this bad. As in Jenkins, the result never improves. */
     public void worsen(BuildResult at) {
         result = Optional.of(result.map(at::worse).orElse(at));
     }
@@ -138,32 +136,32 @@ public final class PipelineBuild {
         return missedCluster;
     }
 
-    /** Sets the result whatever it was: for {@code post}, which shows the result that is to be expected. */
+    /** Overrides the result, so that {@code post} sees the expected final result. */
     public void force(BuildResult exactly) {
         result = Optional.of(exactly);
     }
 
-    /** Sets or unsets the result: the end of what {@link #force} began. */
+    /** Restores the result after {@link #force}. */
     public void restore(Optional<BuildResult> before) {
         result = before;
     }
 
-    /** What the build page says; may be null. */
+    /** The build description; may be null. */
     public String description() {
         return description;
     }
 
-    /** Sets what the build page says. */
+    /** Sets the build description. */
     public void describe(String text) {
         description = text;
     }
 
-    /** The build's name; may be null if nobody set it. */
+    /** The display name; null if it was not set. */
     public String displayName() {
         return displayName;
     }
 
-    /** Sets the build's name. */
+    /** Sets the display name. */
     public void rename(String name) {
         displayName = name;
     }

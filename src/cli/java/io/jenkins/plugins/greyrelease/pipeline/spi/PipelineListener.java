@@ -1,22 +1,22 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
-/** Sees a run go by; called on the scheduler's thread, in order. */
+/** Receives the events of a run, in order, on the scheduler's thread. */
 public interface PipelineListener {
 
     /**
-     * A step, or one run of a block that has a label of its own (a branch, a batch), began.
+     * Called when a step starts, or a labelled run of a block such as a branch or a batch.
      *
-     * @param id unique in the run, rising numbers
-     * @param parentId the enclosing step; empty at the top
+     * @param id an increasing number that is unique in the run
+     * @param parentId the enclosing step; empty at the top level
      * @param name the step's name
-     * @param label what distinguishes it for people, such as the stage's name or the command; may be empty
+     * @param label a display label, such as the stage name or the command; may be empty
      */
     void stepStarted(String id, String parentId, String name, String label, Position position);
 
     /**
-     * It ended.
+     * Called when a step or labelled block ends.
      *
-     * @param message why it did not succeed; empty on success
+     * @param message the reason why it did not succeed; empty on success
      */
     void stepEnded(String id, StepStatus status, String message);
 
@@ -27,21 +27,21 @@ public interface PipelineListener {
      */
     void log(String stepId, String line);
 
-    /** An outside effect was answered instead of carried out. */
+    /** Called when an external effect is answered instead of executed. */
     void assumed(Assumption assumption);
 
-    /** An answer that nobody gave has decided where the run goes; each is told once. */
+    /** Called once for each assumed answer that affects control flow. */
     default void decided(Assumption assumption) {
-        // only who judges the run wants to know
+        // Only listeners that evaluate the run need this event.
     }
 
-    /** A script has read a variable or a parameter that nobody has set. */
+    /** Called when a script reads an unset variable or parameter. */
     default void missed(Assumption variable) {
-        // as above
+        // Ignored by default.
     }
 
-    /** A script compares an answer that nobody gave with a text, which may be the right one. */
+    /** Called when a script compares an assumed answer with a string, which may be the real value. */
     default void compared(Assumption assumption, String text) {
-        // as above
+        // Ignored by default.
     }
 }

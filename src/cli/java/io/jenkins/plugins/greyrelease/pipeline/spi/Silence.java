@@ -1,24 +1,24 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
-/** Takes no notice of a run that is only tried; the real run is the one that is seen. Thread-safe. */
+/** A listener that ignores all events. It is used for trial runs, because only the real run is shown. Thread-safe. */
 public class Silence implements PipelineListener {
     @Override
     public void stepStarted(String id, String parentId, String name, String label, Position position) {
-        // nobody looks on
+        // Ignored.
     }
 
     @Override
     public void stepEnded(String id, StepStatus status, String message) {
-        // as above
+        // Ignored.
     }
 
     @Override
     public void log(String stepId, String line) {
-        // as above
+        // Ignored.
     }
 
     @Override
     public void assumed(Assumption assumption) {
-        // as above
+        // Ignored.
     }
 }

@@ -2,22 +2,22 @@ package io.jenkins.plugins.greyrelease.pipeline.spi;
 
 import java.util.Set;
 
-/** Answers for effects that a rehearsal cannot carry out. */
+/** The configured results of effects that a rehearsal cannot execute. */
 @FunctionalInterface
 public interface StepAnswers {
 
-    /** Everything is assumed. */
+    /** Assumes that every step succeeds. */
     StepAnswers NONE = (step, text) -> StepAnswer.ASSUMED;
 
     /**
-     * The answer for one call.
+     * Returns the answer for one call.
      *
-     * @param step name of the step
-     * @param text the command, or the arguments in short
+     * @param step the step's name
+     * @param text the command, or a summary of the arguments
      */
     StepAnswer find(String step, String text);
 
-    /** Names of steps that answers are for: they are there, whether they are known or not. */
+    /** The names of the steps that have answers. These steps can be called even if they are otherwise unknown. */
     default Set<String> steps() {
         return Set.of();
     }

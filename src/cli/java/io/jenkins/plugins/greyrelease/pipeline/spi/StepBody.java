@@ -1,8 +1,10 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
-/** A block of the Jenkinsfile that was handed to a step; run with {@link StepContext#run}, any number of times. */
+/**
+ * A block of the Jenkinsfile that was passed to a step. It can be run any number of times with {@link StepContext#run}.
+ */
 public interface StepBody {
 
-    /** Where the block was written, if that is known. */
+    /** The source position of the block, if known. */
     Position position();
 }

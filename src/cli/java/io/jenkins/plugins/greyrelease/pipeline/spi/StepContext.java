@@ -5,52 +5,50 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** What one call of a step has around it. All on the scheduler's thread. */
+/** The context of one call of a step. Use it only on the scheduler's thread. */
 public interface StepContext {
 
-    /** Unique in the run; as in {@link PipelineListener#stepStarted}. */
+    /** The id of the call, unique in the run; see {@link PipelineListener#stepStarted}. */
     String id();
 
-    /** Where the step was called. */
+    /** The source position of the call. */
     Position position();
 
-    /** Variables, directory and stage that hold here. */
+    /** The variables, directory and stage in effect for this call. */
     StepScope scope();
 
-    /** The environment as {@code env} shows it here. */
+    /** The environment that {@code env} shows at this call. */
     Map<String, String> env();
 
-    /** The build as a whole. */
     PipelineBuild build();
 
     /**
-     * Whether the run is failing: its result is worse than SUCCESS, or a step has failed before this one, in the same
-     * block or an enclosing one. This is what a step can find out in Jenkins, too.
+     * Whether the run is failing: its result is worse than SUCCESS, or an earlier step has failed in the same block or
+     * an enclosing one. The same information is available to a step in Jenkins.
      */
     boolean isFailing();
 
     /** Whether the Jenkinsfile, or code that it uses, has a step that may release this app, reached or not. */
     boolean mayRelease(String namespace, String app);
 
-    /** The answers for outside effects. Unlike {@link #answer}, looking one up reports nothing. */
+    /** The answers for external effects. Unlike {@link #answer}, a lookup is not reported to the listener. */
     StepAnswers answers();
 
     /** Reports an assumption of this kind that is not about the step's own outcome. */
     void assumption(String kind, String text);
 
-    /** Which values come from assumed answers. */
+    /** Tracks the values that come from assumed answers. */
     AssumedValues values();
 
-    /** Time and execution. */
     Scheduler scheduler();
 
     /** Writes a line to the build log. */
     void log(String line);
 
-    /** Ends the call with its value (maps, lists, strings, numbers, booleans or null). Ignored after the end. */
+    /** Ends the call with a value: a map, list, string, number, boolean or null. Ignored if the call has ended. */
     void succeed(Object value);
 
-    /** Ends the call with an exception that the Jenkinsfile can catch. Ignored after the end. */
+    /** Ends the call with an exception that the Jenkinsfile can catch. Ignored if the call has ended. */
     void fail(Throwable cause);
 
     /** Makes the build's result at least this bad, because of this step. */
@@ -60,29 +58,29 @@ public interface StepContext {
     void mark(StepStatus status, String message);
 
     /**
-     * Runs a block; several may run at once.
+     * Runs a block. Several blocks may run concurrently.
      *
      * @param scope usually {@link #scope()}, with changes
-     * @param label shown as an item of its own if not empty
+     * @param label if not empty, the block is shown as a separate item with this label
      */
     BodyRun run(StepBody body, StepScope scope, String label, Consumer<BodyResult> whenDone);
 
     /**
-     * What to do when the call is aborted and none of its blocks is running (with one running, that is aborted, and
-     * its outcome comes as usual). Without a handler the step fails with the interruption.
+     * Sets the handler for an abort that arrives while none of the call's blocks is running. A running block is aborted
+     * instead, and its outcome is reported as usual. Without a handler, the step fails with the interruption.
      */
     void onStop(Consumer<Interruption> handler);
 
-    /** What the call is told is taken for granted: that it succeeds proves nothing. */
+    /** Marks the call's inputs as assumed, so that its success proves nothing. */
     void assumed();
 
     /** Marks the call as work that examines nothing, so that it does not count as the check of a batch. */
     void checksNothing();
 
     /**
-     * What stands in for an outside effect; tells the listener.
+     * Returns the answer for an external effect and reports it to the listener.
      *
-     * @param text the command, or the arguments in short
+     * @param text the command, or a summary of the arguments
      */
     StepAnswer answer(String text);
 

@@ -2,15 +2,15 @@ package io.jenkins.plugins.greyrelease.pipeline.spi;
 
 import io.jenkins.plugins.greyrelease.step.StepOutcome;
 
-/** A step that failed for a reason that its message says in full; Jenkins' {@code hudson.AbortException}. */
+/** A step failure that is fully explained by its message. The equivalent of Jenkins' {@code hudson.AbortException}. */
 public final class StepFailure extends RuntimeException {
 
-    /** The class that Jenkins throws in its place. */
+    /** The name of the equivalent Jenkins class. */
     public static final String JENKINS = "hudson.AbortException";
 
     private final StepOutcome.Status status;
 
-    /** A failure with a message for people. */
+    /** A failure with a user-facing message. */
     public StepFailure(String message) {
         this(message, StepOutcome.Status.FAILURE);
     }
@@ -23,18 +23,16 @@ public final class StepFailure extends RuntimeException {
         this.status = status;
     }
 
-    /** A failure that has another one behind it. */
     public StepFailure(String message, Throwable cause) {
         super(message, cause);
         this.status = StepOutcome.Status.FAILURE;
     }
 
-    /** How the step ended. */
     public StepOutcome.Status status() {
         return status;
     }
 
-    /** As scripts print it in Jenkins. */
+    /** Matches the output in Jenkins. */
     @Override
     public String toString() {
         return JENKINS + ": " + getMessage();

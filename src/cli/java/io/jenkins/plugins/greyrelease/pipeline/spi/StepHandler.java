@@ -5,20 +5,19 @@ import java.util.Map;
 /** A step that Jenkinsfiles can call. Stateless: one handler serves all calls. */
 public interface StepHandler {
 
-    /** Its name and parameters. */
+    /** The step's name and parameters. */
     CallSpec spec();
 
     /**
-     * Begins one call and returns at once; the call ends when the context is told, now or later.
+     * Starts one call without blocking. The handler ends the call through the context, immediately or later.
      *
-     * @param args checked against the spec; plain strings, numbers, booleans, lists and maps, blocks as
+     * @param args validated against the spec; plain strings, numbers, booleans, lists and maps, and blocks as
      *     {@link StepBody}
      * @param body the trailing block, or null
-     * @throws RuntimeException fails the step
+     * @throws RuntimeException to fail the step
      */
     void start(StepContext context, Map<String, Object> args, StepBody body);
 
-    /** The step's name. */
     default String name() {
         return spec().name();
     }

@@ -18,12 +18,11 @@ public final class StepRegistry {
         this.others = others;
     }
 
-    /** No steps. */
     public static StepRegistry empty() {
         return new StepRegistry(new TreeMap<>(), Optional.empty());
     }
 
-    /** With more steps; one of the same name replaces the earlier. */
+    /** Returns a copy with additional steps. A step replaces an earlier step with the same name. */
     public StepRegistry with(StepHandler... more) {
         Map<String, StepHandler> all = new TreeMap<>(handlers);
         for (StepHandler handler : more) {
@@ -32,27 +31,26 @@ public final class StepRegistry {
         return new StepRegistry(all, others);
     }
 
-    /** With something that stands for every step that it does not know, by the step's name. */
+    /** Returns a copy with a fallback that creates a handler for any unknown step name. */
     public StepRegistry assuming(Function<String, StepHandler> anyOther) {
         return new StepRegistry(handlers, Optional.of(anyOther));
     }
 
-    /** Without what {@link #assuming} added: a step that it does not know cannot be called. */
+    /** Returns a copy without the fallback of {@link #assuming}, so that unknown steps cannot be called. */
     public StepRegistry assumingNothing() {
         return new StepRegistry(handlers, Optional.empty());
     }
 
-    /** Whether steps that it does not know can be called. */
+    /** Whether unknown steps can be called. */
     public boolean assumes() {
         return others.isPresent();
     }
 
-    /** The step of that name. */
     public Optional<StepHandler> find(String name) {
         return Optional.ofNullable(handlers.get(name));
     }
 
-    /** The step of that name, or what stands for it. */
+    /** Returns the step with this name, or else the fallback handler. */
     public Optional<StepHandler> findOrAssume(String name) {
         return find(name).or(() -> others.map(any -> any.apply(name)));
     }

@@ -12,15 +12,15 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * What holds inside a block. Variables follow the rules of Jenkins' {@code hudson.EnvVars}: names ignore case and keep
- * their first spelling, and values are never expanded.
+ * The state in effect inside a block. Variables follow the rules of Jenkins' {@code hudson.EnvVars}: names are
+ * case-insensitive and keep their first spelling, and values are never expanded.
  *
- * @param agentVariables those of the agent, which every other variable overrides
- * @param changes to the environment, from the outermost block to the innermost
- * @param directory relative to the workspace, empty at its root
+ * @param agentVariables the agent's variables, which have the lowest precedence
+ * @param changes the changes to the environment, from the outermost block to the innermost
+ * @param directory relative to the workspace; empty at its root
  * @param node the agent's name, if any
- * @param batch of the innermost release whose block this is
- * @param marks receives the results that steps give the build
+ * @param batch the batch of the innermost enclosing release block
+ * @param marks receives the build results that steps set
  */
 public record StepScope(
         Map<String, String> agentVariables,
@@ -30,15 +30,15 @@ public record StepScope(
         Optional<EnclosingBatch> batch,
         BuildMarks marks) {
 
-    /** The top of a Jenkinsfile: no agent. */
+    /** The top level of a Jenkinsfile, without an agent. */
     public static final StepScope TOP =
             new StepScope(Map.of(), List.of(), "", Optional.empty(), Optional.empty(), BuildMarks.TOP);
 
     /**
      * A change of one variable.
      *
-     * @param name {@code X+ANY} puts the value in front of X's
-     * @param value empty: the variable is removed
+     * @param name the form {@code X+ANY} prepends the value to the variable X
+     * @param value if empty, the variable is removed
      */
     public record Change(String name, Optional<String> value) {
 
@@ -54,15 +54,17 @@ public record StepScope(
         }
     }
 
-    /** With more variables; an empty value removes its variable. */
+    /** Returns a scope with additional variables. An empty value removes its variable. */
     public StepScope with(Map<String, String> variables) {
         return with(variables, value -> false);
     }
 
-    /** The same, but empty values that match {@code keep} are set. */
+    /**
+     * Returns a scope with additional variables. An empty value removes its variable unless it matches {@code keep}.
+     */
     public StepScope with(Map<String, String> variables, Predicate<String> keep) {
         List<Change> more = new ArrayList<>(changes);
-        // Jenkins applies them in the order of a HashMap, which decides the order of several PATH+X entries.
+        // Jenkins applies variables in HashMap order, which determines the order of several PATH+X entries.
         Map<String, String> ordered = new HashMap<>();
         ordered.putAll(variables);
         ordered.forEach((name, value) ->
@@ -70,7 +72,7 @@ public record StepScope(
         return new StepScope(agentVariables, List.copyOf(more), directory, node, batch, marks);
     }
 
-    /** The names of the variables that a block around this one has removed; the set ignores case. */
+    /** The names of the variables that an enclosing block has removed, as a case-insensitive set. */
     public Set<String> removed() {
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         for (Change change : changes) {
@@ -83,28 +85,28 @@ public record StepScope(
         return names;
     }
 
-    /** In another directory, relative to the workspace. */
+    /** Returns a scope with another directory, relative to the workspace. */
     public StepScope in(String newDirectory) {
         return new StepScope(agentVariables, changes, newDirectory, node, batch, marks);
     }
 
-    /** On an agent that has these variables. */
+    /** Returns a scope on an agent that has these variables. */
     public StepScope on(String newNode, Map<String, String> variables) {
         return new StepScope(Map.copyOf(variables), changes, "", Optional.of(newNode), batch, marks);
     }
 
-    /** In the block of a release, for this batch. */
+    /** Returns the scope for a release's block during this batch. */
     public StepScope checking(EnclosingBatch newBatch) {
         return new StepScope(agentVariables, changes, directory, node, Optional.of(newBatch), marks.inCheck());
     }
 
-    /** In a branch of {@code parallel}. */
+    /** Returns the scope for a branch of {@code parallel}. */
     public StepScope inBranch() {
         return new StepScope(agentVariables, changes, directory, node, batch, marks.inBranch());
     }
 
     /**
-     * The environment that results.
+     * Returns the effective environment.
      *
      * @param base the build's own variables
      */

@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.pipeline.spi;
 
-/** How a step ended. */
+/** The final status of a step. */
 public enum StepStatus {
     SUCCESS,
     UNSTABLE,

@@ -3,15 +3,15 @@ package io.jenkins.plugins.greyrelease.pipeline.spi;
 import java.util.Set;
 
 /**
- * Names that make a description instead of doing something, such as {@code string(name: 'TAG')}; as values they are
- * maps with the name under {@link #KIND}.
+ * Jenkins symbols: calls that describe an object instead of running a step, such as {@code string(name: 'TAG')}. They
+ * evaluate to maps that have the symbol name under {@link #KIND}.
  */
 public final class Symbols {
 
-    /** Key of a description's name. */
+    /** The key that holds the symbol name. */
     public static final String KIND = "$class";
 
-    /** All of them. */
+    /** All known symbols. */
     public static final Set<String> ALL = Set.of(
             "string",
             "text",

@@ -5,19 +5,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A Jenkinsfile that is wrong in itself: an unknown step or parameter, a value of the wrong type, a syntax error. An
- * error, so that {@code catch (Exception e)} and {@code catchError} do not hide it, as in Jenkins. The message holds
- * the position.
+ * An invalid Jenkinsfile: an unknown step or parameter, a value of the wrong type, or a syntax error. As in Jenkins,
+ * this is an {@code Error}, so that {@code catch (Exception e)} and {@code catchError} do not hide it. The message
+ * includes the position.
  */
 public final class UsageError extends Error {
 
     private final transient Position position;
 
-    /**
-     * A mistake at a place.
-     *
-     * @param problem one sentence: what is wrong and what is allowed
-     */
+    /** @param problem one sentence that states what is wrong and what is allowed */
     public UsageError(Position position, String problem) {
         super(position + ": " + problem);
         this.position = position;
@@ -28,7 +24,7 @@ public final class UsageError extends Error {
         this.position = position;
     }
 
-    /** Several mistakes in one, a line each, in the order of their lines. */
+    /** Combines several errors into one, with one line each, sorted by position. */
     public static UsageError all(List<UsageError> mistakes) {
         List<UsageError> sorted = mistakes.stream()
                 .sorted(Comparator.comparingInt((UsageError e) -> e.position.line())
@@ -37,7 +33,7 @@ public final class UsageError extends Error {
         return new UsageError(sorted.get(0).position, sorted);
     }
 
-    /** The place of the (first) mistake. */
+    /** The position of the first error. */
     public Position position() {
         return position;
     }

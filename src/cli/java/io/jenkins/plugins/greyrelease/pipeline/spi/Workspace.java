@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The files of a build: a folder that is only read, under what the build wrote itself, which stays in memory; or, for a
- * build that is real, the folder itself. Names are relative and cannot leave the folder.
+ * The files of a build. In a rehearsal, the build's writes go to an in-memory overlay over a read-only directory. In a
+ * real run, they go to the directory itself. Paths are relative and cannot escape the directory.
  */
 public final class Workspace {
 
@@ -44,17 +44,20 @@ public final class Workspace {
         this.whole = whole;
     }
 
-    /** Over a folder. */
+    /** Creates an overlay over a directory. */
     public static Workspace over(Path folder) {
         return over(folder, List.of());
     }
 
-    /** Over a folder, and others in which a file is looked for that it does not have. */
+    /** Creates an overlay over a directory, with fallback directories for files that it does not contain. */
     public static Workspace over(Path folder, List<Path> others) {
         return over(folder, others, true);
     }
 
-    /** Over a folder with a part of the files that a Jenkins would check out, and others, as above. */
+    /**
+     * Creates an overlay over a directory that has only part of the files that Jenkins would check out, with fallback
+     * directories.
+     */
     public static Workspace part(Path folder, List<Path> others) {
         return over(folder, others, false);
     }
@@ -67,37 +70,39 @@ public final class Workspace {
                 whole);
     }
 
-    /** A folder that the build writes to as well. */
+    /** Creates a workspace that writes to the directory. */
     public static Workspace real(Path folder) {
         return new Workspace(Optional.of(folder.toAbsolutePath().normalize()), List.of(), true, true);
     }
 
-    /** Nothing but what the build writes. */
+    /** Creates a workspace that contains only what the build writes. */
     public static Workspace inMemory() {
         return new Workspace(Optional.empty(), List.of(), false, false);
     }
 
-    /** Whether the build writes to the folder. */
+    /** Whether the build writes to the directory. */
     public boolean isReal() {
         return real;
     }
 
-    /** Whether a file that is not here is not in the repository either. */
+    /** Whether the workspace contains the whole repository. */
     public boolean isWhole() {
         return whole;
     }
 
-    /** The branch that is checked out there; empty: none, or it is not known. */
+    /** The checked-out branch; empty if there is none or it is unknown. */
     public Optional<String> branch() {
         return folder.flatMap(Checkout::branch);
     }
 
-    /** What the build sees as the path of its workspace. */
+    /** The workspace path that the build sees. */
     public String root() {
         return real ? folder.orElseThrow().toString() : NOWHERE;
     }
 
-    /** The path of {@code name} seen from {@code directory}, without dots, always with {@code /}. */
+    /**
+     * Resolves {@code name} against {@code directory}. The result is normalized and uses {@code /} as its separator.
+     */
     @SuppressFBWarnings(
             value = "DMI_HARDCODED_ABSOLUTE_FILENAME",
             justification = "The root only stops .. from leaving")
@@ -108,8 +113,8 @@ public final class Workspace {
     }
 
     /**
-     * The text of a file, if it is there, in whatever of Unicode's encodings it was saved and without a byte-order
-     * mark.
+     * Reads a text file in any Unicode encoding and strips the byte-order mark. Returns empty if the file does not
+     * exist.
      */
     public Optional<String> read(String path) {
         Optional<String> own = written.get(path);
@@ -128,9 +133,10 @@ public final class Workspace {
     }
 
     /**
-     * The content of a file, or of all in a folder by their names in it; of those in folders below only the names.
+     * Returns the content of a file, or of all files in a directory by relative name. Files in subdirectories are
+     * listed with empty content.
      *
-     * @param most bytes that are read of each
+     * @param most the maximum number of bytes to read from each file
      */
     public Map<String, byte[]> files(String path, int most) {
         Optional<byte[]> one = bytes(path, most);
@@ -162,7 +168,7 @@ public final class Workspace {
         });
     }
 
-    /** Whether there is a file or folder of that name. */
+    /** Whether a file or directory exists. */
     public boolean exists(String path) {
         String prefix = path.isEmpty() ? "" : path + "/";
         boolean own = written.entrySet().stream()
@@ -174,9 +180,9 @@ public final class Workspace {
     }
 
     /**
-     * The files under a directory that a pattern of Ant fits, such as {@code **}{@code /*.jar}; sorted.
+     * Returns the sorted files under a directory that match an Ant pattern, such as {@code **}{@code /*.jar}.
      *
-     * @param directory relative, empty for the root
+     * @param directory relative; empty for the root
      */
     public List<String> find(String directory, String pattern) {
         Predicate<String> fits = GlobPattern.ofAnt(pattern);
@@ -210,7 +216,7 @@ public final class Workspace {
         }
     }
 
-    /** Writes a file; in memory, unless the folder is real. */
+    /** Writes a file. The file stays in memory unless the workspace is real. */
     public void write(String path, String text) {
         if (real) {
             writeReal(folder.orElseThrow().resolve(path), text);
@@ -229,7 +235,8 @@ public final class Workspace {
     }
 
     /**
-     * Forgets everything that the build wrote under {@code directory}; the folder below is only hidden file by file.
+     * Deletes everything that the build wrote under {@code directory}. A file on disk is hidden only if the build had
+     * overwritten it.
      */
     public void delete(String directory) {
         if (real) {
@@ -239,7 +246,7 @@ public final class Workspace {
         written.replaceAll((path, text) -> path.startsWith(prefix) ? Optional.empty() : text);
     }
 
-    /** What the build wrote itself, by path. */
+    /** The files that the build wrote, by path. */
     public Map<String, Optional<String>> written() {
         return Collections.unmodifiableMap(written);
     }

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.pipeline.spi;
 
 import java.util.Optional;
 
-/** A file that a step reads, and that a command may have written in Jenkins. A rehearsal must name that assumption. */
+/** A file that a step reads and that a command may have written in Jenkins. A rehearsal must report that assumption. */
 public final class WrittenFile {
     /** The {@link Assumption#step} of such an assumption. */
     public static final String ASSUMPTION = "written file";
@@ -22,7 +22,7 @@ public final class WrittenFile {
         this.writer = CommandFiles.of(context).writerOf(path);
     }
 
-    /** The content that an answer gives for the file, or else that in the workspace; empty if there is neither. */
+    /** Returns the content from a configured answer, or else from the workspace; empty if there is neither. */
     public Optional<String> read() {
         Optional<String> text = context.build().workspace().read(path);
         Optional<StepAnswer> answer = answer(text.isPresent());
@@ -45,19 +45,21 @@ public final class WrittenFile {
                 .filter(given -> applies && !given.assumed() && !given.output().isBlank());
     }
 
-    /** Reports that the file or directory is used as it is, if a command may have changed it. */
+    /** Reports that the file or directory is used unchanged, if a command may have changed it. */
     public void assumeUnchanged() {
         if (writer.isPresent()) {
             assume("it is used unchanged");
         }
     }
 
-    /** Whether a command line names the file as something that it may write. */
+    /** Whether a command line names the file as a possible output. */
     public boolean hasWriter() {
         return writer.isPresent();
     }
 
-    /** Whether the content is unknown: the file is missing, a command may have created it, and no answer gives it. */
+    /**
+     * Whether the content is unknown: the file is missing, a command may have created it, and no answer provides it.
+     */
     public boolean isUnknown() {
         return CommandFiles.of(context).anyCommand()
                 && !context.build().workspace().exists(path)

@@ -1,2 +1,2 @@
-/** What a step has to do with such a run. */
+/** The interfaces and values through which steps interact with a pipeline that runs without Jenkins. */
 package io.jenkins.plugins.greyrelease.pipeline.spi;

@@ -14,17 +14,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Steps that give a block a machine, a pod or a container to run in, and the files of the repository. */
+/** The steps that provide a node, pod or container for a block, and the steps that check out a repository. */
 final class AgentSteps {
 
-    /** What a shell on a Linux agent has. */
+    /** The variables of a shell on a Linux agent. */
     private static final Map<String, String> OF_A_SHELL = Map.of(
             "PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
             "HOME", "/home/jenkins",
             "USER", "jenkins",
             "SHELL", "/bin/sh");
 
-    /** Stands for the commit that is checked out, unless somebody says which. */
+    /** A placeholder for the checked-out commit, unless the environment specifies one. */
     private static final String COMMIT = "0123abc0123abc0123abc0123abc0123abc0123a";
 
     private static final String POD = "rehearsal-pod";
@@ -100,7 +100,7 @@ final class AgentSteps {
         node(context, args);
     }
 
-    /** What a Dockerfile says must be there; that it builds, {@link #container} assumes. */
+    /** Checks that the Dockerfile exists. {@link #container} assumes that it builds. */
     private static Object image(StepContext context, CallArguments args) {
         if (args.text("kind", "").equals("dockerfile")) {
             String folder = args.text("dir", "");
@@ -142,7 +142,7 @@ final class AgentSteps {
         }
     }
 
-    /** The files are those of the folder that is rehearsed; any other source is an outside effect. */
+    /** {@code checkout scm} uses the files of the rehearsed directory. Any other source is an external effect. */
     private static void checkout(StepContext context, CallArguments args) {
         boolean own = args.values().get("scm") instanceof Map<?, ?> m && "scm".equals(m.get(Symbols.KIND));
         if (own) {
@@ -173,13 +173,13 @@ final class AgentSteps {
                 : "";
     }
 
-    /** What the Git plugin returns; {@code environment} of rehearsal.yaml says otherwise. */
+    /** The variables that the Git plugin returns. {@code environment} in rehearsal.yaml overrides them. */
     private static Map<String, String> revision(StepContext context, String url) {
         Map<String, String> given = context.build().variables();
         String branch = context.build().workspace().branch().orElse("main");
         Map<String, String> all = new LinkedHashMap<>();
         all.put("GIT_COMMIT", COMMIT);
-        // only a multibranch project has the variable, and only there is no remote named
+        // Only a multibranch project sets BRANCH_NAME, and only there does GIT_BRANCH omit the remote.
         all.put("GIT_BRANCH", given.getOrDefault("BRANCH_NAME", "origin/" + branch));
         all.put("GIT_LOCAL_BRANCH", given.getOrDefault("BRANCH_NAME", branch));
         all.put("GIT_PREVIOUS_COMMIT", COMMIT);

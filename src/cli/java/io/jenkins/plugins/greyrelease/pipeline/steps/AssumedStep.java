@@ -15,16 +15,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A step that only a Jenkins can carry out: answered, or assumed to do what it is for. Its block runs. This is the one
- * place where something is assumed about steps, whether their names are known here or not.
+ * A step that only Jenkins can execute. It uses a configured answer or is assumed to succeed, and its block runs. All
+ * assumptions about steps, known or unknown, are made in this class.
  *
- * @param value what it returns, unless an answer says so
+ * @param value computes the return value, unless an answer provides one
  */
 record AssumedStep(CallSpec spec, BiFunction<StepContext, CallArguments, Object> value) implements StepHandler {
 
     private static final Pattern SECRET = Pattern.compile("(?i).*(password|passwd|secret|token|apikey).*");
 
-    /** A step that is not known here, but may be in a Jenkins. */
+    /** Creates an unknown step that may exist in Jenkins. */
     static AssumedStep unknown(String name) {
         CallSpec any = CallSpec.step(name)
                 .soleOptional(CallSpec.ANYTHING, Type.ANY)
@@ -33,7 +33,7 @@ record AssumedStep(CallSpec spec, BiFunction<StepContext, CallArguments, Object>
         return new AssumedStep(any, (context, args) -> AssumedValue.of(name));
     }
 
-    /** A step that is known to return a value like this. */
+    /** Creates a step with a known kind of return value. */
     static AssumedStep returning(CallSpec spec, Function<CallArguments, Object> value) {
         return new AssumedStep(spec.withOptionalBlock(), (context, args) -> value.apply(args));
     }
@@ -59,7 +59,7 @@ record AssumedStep(CallSpec spec, BiFunction<StepContext, CallArguments, Object>
         } else if (args.body() != null) {
             boolean mayHaveAgent = spec.params().containsKey(CallSpec.ANYTHING)
                     && context.scope().node().isEmpty();
-            // a step of a library that is not at hand often brings the agent for its block
+            // A step of a missing library often allocates the agent for its block.
             Bodies.once(
                     context,
                     args.body(),
@@ -76,7 +76,7 @@ record AssumedStep(CallSpec spec, BiFunction<StepContext, CallArguments, Object>
         return answer.value() == null ? usual : answer.value();
     }
 
-    /** The arguments in short, as answers match them; without secrets. */
+    /** Summarizes the arguments, with secrets masked. Answers are matched against this string. */
     static String text(CallSpec spec, CallArguments args) {
         return spec.sole()
                 .filter(sole -> args.values().size() == 1 && args.values().containsKey(sole))

@@ -5,12 +5,12 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepBody;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepContext;
 import io.jenkins.plugins.greyrelease.pipeline.spi.StepScope;
 
-/** What block steps do with the end of their block. */
+/** Helpers that run the block of a step and propagate its result. */
 final class Bodies {
 
     private Bodies() {}
 
-    /** Ends the step as the block ended. */
+    /** Ends the step with the block's result. */
     static void passOn(StepContext context, BodyResult result) {
         if (result.failure().isPresent()) {
             context.fail(result.failure().get());
@@ -19,7 +19,7 @@ final class Bodies {
         }
     }
 
-    /** Runs the block once in a scope, and ends as it does. */
+    /** Runs the block once in a scope and ends the step with its result. */
     static void once(StepContext context, StepBody body, StepScope scope) {
         context.run(body, scope, "", result -> passOn(context, result));
     }

@@ -11,7 +11,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.Workspace;
 import java.util.List;
 import java.util.Map;
 
-/** Steps about the build as a whole. */
+/** The steps that affect the build as a whole. */
 final class BuildSteps {
 
     private BuildSteps() {}
@@ -53,7 +53,7 @@ final class BuildSteps {
         return "/tools/" + name.replaceAll("[^\\w.-]", "-");
     }
 
-    /** Of a job's properties only the parameters matter here: their defaults hold at once. */
+    /** Only the parameter definitions among the job properties matter here. Their defaults apply immediately. */
     private static Object properties(StepContext context, CallArguments args) {
         for (Object property : args.list("properties")) {
             if (property instanceof Map<?, ?> map
@@ -66,7 +66,7 @@ final class BuildSteps {
         return null;
     }
 
-    /** There is no other build to overtake; only the order within this one can be wrong. */
+    /** There are no other builds to cancel, so this only checks the order of milestones within the build. */
     private static Object milestone(StepContext context, CallArguments args) {
         Milestones passed = context.build().shared(Milestones.class, Milestones::new);
         long ordinal = args.number("ordinal", passed.last + 1);
@@ -106,7 +106,7 @@ final class BuildSteps {
         return null;
     }
 
-    /** The last one that was passed. */
+    /** Holds the ordinal of the last milestone that was passed. */
     private static final class Milestones {
         private long last;
     }

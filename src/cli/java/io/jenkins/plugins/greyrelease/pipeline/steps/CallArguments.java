@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Arguments of one call by name; types are as the step's spec says. */
+/** The arguments of one call by name, with the types that the step's spec declares. */
 record CallArguments(Map<String, Object> values, StepBody body) {
 
     Optional<String> text(String name) {
@@ -29,7 +29,7 @@ record CallArguments(Map<String, Object> values, StepBody body) {
         return values.get(name) instanceof List<?> list ? list : List.of();
     }
 
-    /** A constant of an enum, in any letter case. */
+    /** Parses an argument as an enum constant, ignoring case. */
     <E extends Enum<E>> E oneOf(String name, Class<E> type, E otherwise) {
         Optional<String> given = text(name);
         if (given.isEmpty()) {

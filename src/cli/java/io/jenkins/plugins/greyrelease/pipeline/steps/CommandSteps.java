@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** {@code sh}, {@code bat} and their like: answered, never run. */
+/** {@code sh}, {@code bat} and similar steps. Their results are answered or assumed; the commands never run. */
 final class CommandSteps {
 
     private static final Pattern SLEEP = Pattern.compile("(?m)^\\s*sleep\\s+(\\d{1,6})([smhd]?)\\s*$");
@@ -55,7 +55,7 @@ final class CommandSteps {
         context.after(length, () -> finish(context, args, answer));
     }
 
-    /** How long an assumed script takes at least: what its lines sleep. */
+    /** The minimum duration of an assumed script: the sum of its {@code sleep} commands. */
     private static Duration slept(String script) {
         return SLEEP.matcher(script)
                 .results()

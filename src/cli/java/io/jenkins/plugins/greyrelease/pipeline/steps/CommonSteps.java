@@ -6,12 +6,12 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepRegistry;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The steps that every Jenkins with the usual plugins has, as far as they can be rehearsed. */
+/** The steps of a Jenkins with the usual plugins, as far as they can be rehearsed. */
 public final class CommonSteps {
 
     private CommonSteps() {}
 
-    /** Names of those of other plugins: only a Jenkins can carry them out. */
+    /** The names of other plugins' steps that only Jenkins can execute. */
     public static List<String> outside() {
         return Stream.concat(OutsideSteps.all().stream(), Wrappers.all().stream())
                 .map(StepHandler::name)
@@ -20,9 +20,9 @@ public final class CommonSteps {
     }
 
     /**
-     * All of them, and something that stands for every step of another plugin.
+     * Returns all steps, with a fallback that assumes any step of another plugin.
      *
-     * @param gate who answers {@code input}
+     * @param gate answers {@code input}
      */
     public static StepRegistry registry(InputGate gate) {
         StepHandler[] all = Stream.of(

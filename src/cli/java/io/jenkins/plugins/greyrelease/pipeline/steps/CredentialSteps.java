@@ -6,17 +6,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Placeholders for secrets: a rehearsal has none. */
+/** Placeholders for secrets, because a rehearsal has no real credentials. */
 final class CredentialSteps {
 
     private CredentialSteps() {}
 
-    /** What stands for a secret; nothing that could work anywhere. */
+    /** Returns a placeholder that is not a valid secret anywhere. */
     static String placeholder(String id, String part) {
         return "rehearsal-" + id.replaceAll("[^\\w.-]", "-") + (part.isEmpty() ? "" : "-" + part);
     }
 
-    /** Tells once that a build needs credentials. */
+    /** Logs, once per id, that the credentials are assumed to exist. */
     static void assume(StepContext context, String id) {
         if (context.build().shared(Assumed.class, Assumed::new).ids.add(id)) {
             context.log("assumed: Jenkins has the credentials '" + id + "'");
@@ -27,12 +27,12 @@ final class CredentialSteps {
         private final Set<String> ids = new HashSet<>();
     }
 
-    /** Whether that is what stands for a secret, or for a file with one. */
+    /** Whether the string is a placeholder for a secret or a secret file. */
     static boolean isPlaceholder(String text) {
         return text.startsWith("rehearsal-");
     }
 
-    /** The variables that {@code NAME = credentials('id')} makes, whatever the kind. */
+    /** The variables that {@code NAME = credentials('id')} sets, for any type of credentials. */
     static Map<String, String> environment(String name, String id) {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put(name, placeholder(id, ""));

@@ -83,13 +83,14 @@ final class DataSteps {
                 .flow();
     }
 
-    /** One document as itself, several as a list. */
+    /** Returns a single document directly, and several documents as a list. */
     private static Object parse(StepContext context, CallArguments args, Function<String, List<Object>> reader) {
         String source = args.text("file", "the text");
         String text = args.text("text").orElseGet(() -> FileSteps.read(context, args.text("file", "")));
         if ((text.isBlank() && context.build().mayHaveMoreFiles())
                 || context.build().isAssumedText(text)) {
-            // the output of a command that was assumed, a file that it would have made, or a variable of the job
+            // The input is the output of an assumed command, a file that such a command would have created, or a job
+            // variable.
             AssumedValue unknown = AssumedValue.of(args.text("file", "data"));
             context.build().assumedText(unknown.toString());
             return unknown;
@@ -105,7 +106,7 @@ final class DataSteps {
         }
     }
 
-    /** Those of the text go before those of the file, which go before defaults. */
+    /** Properties from the text override those from the file, which override the defaults. */
     private static Object properties(StepContext context, CallArguments args) {
         Map<String, Object> all = new LinkedHashMap<>();
         if (args.values().get("defaults") instanceof Map<?, ?> defaults) {
@@ -134,7 +135,10 @@ final class DataSteps {
         }
     }
 
-    /** With the library and the settings of the real step, so that {@code 1.10} is 1.1 here if it is in Jenkins. */
+    /**
+     * Uses the same library and settings as the real step, so that {@code 1.10} is parsed as 1.1 wherever Jenkins does
+     * so.
+     */
     private static List<Object> yaml(String text) {
         List<Object> all = new ArrayList<>();
         new Yaml(new SafeConstructor(new LoaderOptions())).loadAll(text).forEach(all::add);

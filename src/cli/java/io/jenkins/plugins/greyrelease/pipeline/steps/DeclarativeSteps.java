@@ -16,10 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Steps behind sections of a Declarative Pipeline; see {@link HiddenCalls}. */
+/** The internal steps that implement the sections of a Declarative Pipeline; see {@link HiddenCalls}. */
 final class DeclarativeSteps {
 
-    /** The variables that Jenkins sets to a tool's folder. */
+    /** The variables that Jenkins sets to a tool's home directory. */
     private static final Map<String, List<String>> HOMES = Map.of(
             "maven", List.of("M2_HOME", "MAVEN_HOME"),
             "jdk", List.of("JAVA_HOME"),
@@ -54,7 +54,7 @@ final class DeclarativeSteps {
         evaluate(context, args, args.values().entrySet().iterator(), new LinkedHashMap<>());
     }
 
-    /** Each value sees those before it. */
+    /** Evaluates the values in order, so that each can reference the earlier ones. */
     private static void evaluate(
             StepContext context,
             CallArguments args,
@@ -65,7 +65,7 @@ final class DeclarativeSteps {
             Bodies.once(context, args.body(), context.scope().with(known, context.values()::isAssumed));
             return;
         }
-        // Values refer to each other's definitions, also to empty ones, which steps do not get as variables.
+        // Definitions can reference empty variables too, although steps do not receive those variables.
         Map<String, String> empty = new TreeMap<>();
         context.scope().removed().forEach(name -> empty.put(name, ""));
         StepScope scope = context.scope().with(empty, value -> true).with(known, value -> true);
@@ -90,7 +90,7 @@ final class DeclarativeSteps {
         }
     }
 
-    /** Each tool is installed, and its home and programs are in the environment. */
+    /** Assumes that each tool is installed, and adds its home directory and PATH entry to the environment. */
     private static void tools(StepContext context, CallArguments args) {
         Map<String, String> homes = new LinkedHashMap<>();
         args.values().forEach((kind, version) -> {

@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Steps on the files of the workspace; what they write stays in memory. */
+/** The steps that access workspace files. In a rehearsal, their writes stay in memory. */
 final class FileSteps {
 
     private FileSteps() {}
@@ -69,7 +69,7 @@ final class FileSteps {
                 SimpleStep.of(step("isUnix").needsNode().flow(), (context, args) -> isUnix(context)));
     }
 
-    /** Which agent a Jenkins would choose nobody knows; it is taken for one with a shell. */
+    /** A rehearsal cannot know which agent Jenkins would choose, so it assumes a Unix agent. */
     private static Object isUnix(StepContext context) {
         return files(context).isReal()
                 ? File.separatorChar == '/'
@@ -85,8 +85,8 @@ final class FileSteps {
     }
 
     /**
-     * A file's text, or the failure that Jenkins would report. A file that a command may have made is answered, or
-     * assumed to be empty.
+     * Returns a file's text, or throws the failure that Jenkins would report. A file that a command may have created
+     * gets its content from an answer, or is assumed to be empty.
      */
     static String read(StepContext context, String file) {
         WrittenFile written = new WrittenFile(context, file);
@@ -112,9 +112,10 @@ final class FileSteps {
     }
 
     /**
-     * Fails where no file is there that a pattern of Ant fits, and none can be; where one may be, that is told.
+     * Fails if no file matches the Ant pattern and none could exist in Jenkins. If one could exist, logs that
+     * assumption.
      *
-     * @param failure what Jenkins says then
+     * @param failure Jenkins' error message
      */
     static void require(StepContext context, String pattern, String excludes, String failure) {
         Predicate<String> excluded = GlobPattern.ofAnt(excludes);
@@ -130,7 +131,10 @@ final class FileSteps {
         context.log("assumed: " + context.build().makerOfFiles() + what + pattern + "'");
     }
 
-    /** A file as it stands in the repository, whatever the build has done since; empty if that is not at hand. */
+    /**
+     * Reads a file from the repository, as opposed to the current directory. Returns empty if the file is missing and
+     * the repository is not fully available.
+     */
     static Optional<String> ofRepository(StepContext context, String file) {
         Optional<String> text = files(context).read(Workspace.resolve("", file));
         if (text.isEmpty() && files(context).isWhole()) {
@@ -142,7 +146,7 @@ final class FileSteps {
         return text;
     }
 
-    /** A file that is not there may have been made by a command: an answer says so, or the command names it. */
+    /** A missing file counts as existing if an answer specifies that, or if an answered command mentions the file. */
     private static Object exists(StepContext context, CallArguments args) {
         String file = args.text("file", "");
         if (files(context).exists(path(context, args, "file"))) {
@@ -155,7 +159,7 @@ final class FileSteps {
         return Objects.requireNonNullElse(context.answer(file).value(), made);
     }
 
-    /** Files by a pattern of Ant. Where none is there but one may have been made, there is one. */
+    /** Finds files by Ant pattern. If none matches but a command may have created one, returns one assumed file. */
     private static Object find(StepContext context, CallArguments args) {
         String directory = context.scope().directory();
         String pattern = args.text("glob", "**");

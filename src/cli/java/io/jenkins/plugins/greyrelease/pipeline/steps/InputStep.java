@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code input}: asks the gate; no answer, no progress. */
+/** {@code input}: asks the {@link InputGate} and waits until it answers. */
 record InputStep(InputGate gate) implements StepHandler {
 
     @Override

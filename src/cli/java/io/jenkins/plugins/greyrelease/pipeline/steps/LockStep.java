@@ -13,7 +13,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** {@code lock}: branches of this run wait for each other, in order; nobody else holds anything. */
+/** {@code lock}: the branches of this run acquire a resource in FIFO order. No other build holds any lock. */
 final class LockStep implements StepHandler {
 
     @Override
@@ -60,7 +60,7 @@ final class LockStep implements StepHandler {
         });
     }
 
-    /** Who holds and who waits, by resource; the first in line holds it. */
+    /** The queue for each resource. The head of a queue holds the lock. */
     static final class Locks {
         private final Map<String, Deque<Runnable>> queues = new TreeMap<>();
 

@@ -16,12 +16,12 @@ import org.w3c.dom.Node;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 
-/** What {@code readMavenPom} returns: what stands in the file, as Maven's own model has it. */
+/** The result of {@code readMavenPom}: the content of the file, structured like Maven's own model. */
 final class MavenPom {
 
     private MavenPom() {}
 
-    /** @param text of a pom.xml; blank: of a file that nobody has seen */
+    /** @param text the content of a pom.xml; blank if the content is unknown */
     static AssumedValue read(String text) {
         if (text.isBlank()) {
             return AssumedValue.of("pom");

@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Steps whose effect lies outside of the rehearsal, and of which it is known what they return. */
+/** Steps with effects outside the rehearsal whose return values are known. */
 final class OutsideSteps {
 
-    /** Steps that return nothing, and the parameter that a single unnamed argument means. */
+    /** Steps that return nothing, mapped to the parameter that a single unnamed argument sets. */
     private static final Map<String, String> SILENT = Map.ofEntries(
             Map.entry("mail", "subject"),
             Map.entry("emailext", "subject"),
@@ -125,10 +125,10 @@ final class OutsideSteps {
     }
 
     /**
-     * A step on files, which fails where none is there.
+     * A step that fails if no file matches its pattern.
      *
-     * @param lenient the parameter by which it does not
-     * @param failure what Jenkins says
+     * @param lenient the name of the parameter that allows an empty match
+     * @param failure Jenkins' error message
      */
     private record OfFiles(StepHandler step, String lenient, String failure) implements StepHandler {
         @Override

@@ -15,7 +15,7 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepHandler;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** {@code parallel}: branches take turns, in the order in which they were written. */
+/** {@code parallel}: interleaves the branches in the order in which they were written. */
 final class ParallelStep implements StepHandler {
 
     @Override
@@ -39,7 +39,7 @@ final class ParallelStep implements StepHandler {
         new Fork(context, Boolean.TRUE.equals(args.get("failFast"))).begin(branches);
     }
 
-    /** One call. */
+    /** The state of one call. */
     private static final class Fork {
         private final StepContext context;
         private final boolean failFast;

@@ -9,7 +9,10 @@ final class ParameterDefinitions {
 
     private ParameterDefinitions() {}
 
-    /** The default of each parameter. A choice starts with its first, a flag with false, anything else empty. */
+    /**
+     * Returns the default of each parameter. Without an explicit default, this is the first option of a choice, false
+     * for a boolean, and otherwise an empty string.
+     */
     static Map<String, Object> defaults(List<?> definitions) {
         Map<String, Object> all = new LinkedHashMap<>();
         for (Object definition : definitions) {

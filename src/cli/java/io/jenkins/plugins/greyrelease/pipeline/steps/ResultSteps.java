@@ -66,7 +66,7 @@ final class ResultSteps {
                 .isPresent();
     }
 
-    /** An abort sets its own result, whatever the step was told. */
+    /** An abort sets its own result, regardless of the step's arguments. */
     private static void record(
             StepContext context, CallArguments args, Throwable failure, BuildResult build, BuildResult stage) {
         args.text("message").ifPresent(context::log);

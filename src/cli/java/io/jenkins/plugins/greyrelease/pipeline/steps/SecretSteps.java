@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Steps that hand out secrets: placeholders here. */
+/** The steps that bind secrets. They bind placeholders instead. */
 final class SecretSteps {
 
     private static final String SUFFIX = "Variable";
@@ -46,7 +46,7 @@ final class SecretSteps {
         Bodies.once(context, args.body(), context.scope().with(layer));
     }
 
-    /** Bindings of other plugins may take the id alone. */
+    /** Bindings of other plugins may take the id as their only, unnamed argument. */
     private static Optional<String> id(Map<?, ?> binding) {
         Object id = binding.get("credentialsId");
         return Optional.ofNullable(id == null ? binding.get("value") : id).map(String::valueOf);

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
-/** A step whose work is one function. */
+/** A step that is implemented by a single function. */
 record SimpleStep(CallSpec spec, BiConsumer<StepContext, CallArguments> work) implements StepHandler {
 
-    /** A step that is done when its function returns; its result is the step's value. */
+    /** Creates a step that ends when its function returns, with the function's result as its value. */
     static SimpleStep of(CallSpec spec, BiFunction<StepContext, CallArguments, Object> work) {
         return new SimpleStep(spec, (context, args) -> context.succeed(work.apply(context, args)));
     }

@@ -49,7 +49,7 @@ final class TimeSteps {
                                 Duration.ofMillis(args.number("initialRecurrencePeriod", FIRST_RECHECK.toMillis())))));
     }
 
-    /** The {@code time} and {@code unit} of a call. */
+    /** The duration that the {@code time} and {@code unit} arguments specify. */
     static Duration duration(CallArguments args, TimeUnit otherwise) {
         TimeUnit unit = args.oneOf("unit", TimeUnit.class, otherwise);
         long time = args.number("time", 0);

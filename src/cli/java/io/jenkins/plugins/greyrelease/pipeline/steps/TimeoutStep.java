@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@code timeout}: aborts the innermost step of its block when the time is over. A block that has not ended a minute
- * after that is let go.
+ * {@code timeout}: aborts the innermost step of its block when the time limit is reached. A block that has not ended a
+ * minute later is abandoned.
  */
 final class TimeoutStep implements StepHandler {
 
-    /** As long as Jenkins waits for an aborted block. */
+    /** The time that Jenkins waits for an aborted block to end. */
     static final Duration GRACE = Duration.ofMinutes(1);
 
     @Override
@@ -42,12 +42,12 @@ final class TimeoutStep implements StepHandler {
                 .begin(body, limit);
     }
 
-    /** 90 s are {@code 1m30s}. */
+    /** Formats a duration, such as {@code 1m30s} for 90 seconds. */
     static String words(Duration time) {
         return time.toString().substring(2).toLowerCase(java.util.Locale.ROOT);
     }
 
-    /** One call. */
+    /** The state of one call. */
     private static final class Watch {
         private final StepContext context;
         private final Interruption exceeded;

@@ -10,7 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Conditions of {@code when}. What only a real build knows (its changes, its cause) is answered or assumed to hold. */
+/**
+ * Evaluates {@code when} conditions. Conditions on data that only a real build has, such as its changes or its cause,
+ * are answered or assumed to be true.
+ */
 final class WhenConditions {
 
     private WhenConditions() {}
@@ -40,7 +43,7 @@ final class WhenConditions {
                 .condition(new ArrayList<>(sides.values()), Objects.equals(sides.get("expected"), sides.get("actual")));
     }
 
-    /** The variable that a condition looks at, and that only some jobs have. */
+    /** The variable that a condition reads, if it is one that only some jobs set. */
     private static Optional<String> source(String kind, Object value) {
         return switch (kind) {
             case "branch" -> Optional.of("BRANCH_NAME");
@@ -51,7 +54,7 @@ final class WhenConditions {
         };
     }
 
-    /** As in a job that does not have the variable, unless an answer says otherwise. */
+    /** Evaluates the condition as in a job without the variable, unless an answer overrides the result. */
     private static boolean unset(StepContext context, CallArguments args, String variable) {
         String text = args.text("text", "");
         StepAnswer answer = context.answer(text);
@@ -81,7 +84,7 @@ final class WhenConditions {
                 : actual.equals(expected);
     }
 
-    /** A name against a pattern: a glob, or as {@code comparator} says EQUALS or REGEXP. */
+    /** Matches a name against a pattern. The pattern is a glob unless {@code comparator} is EQUALS or REGEXP. */
     private static boolean matches(Object wanted, String actual) {
         if (actual == null || wanted == null) {
             return false;

@@ -14,15 +14,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Steps of other plugins that prepare something for their block: tools, logins, how its output looks. All that a block
- * can see of it here are variables.
+ * Steps of other plugins that set up tools, credentials or log formatting for their block. In a rehearsal, their only
+ * effect is to set environment variables.
  */
 final class Wrappers {
 
-    /** Change how output looks, wherever it goes. */
+    /** Wrappers that only change the formatting of the log. */
     static final Set<String> OF_THE_LOG = Set.of("timestamps", "ansiColor");
 
-    /** Change output, tools or place, and set no variable that a Jenkinsfile reads. */
+    /** Wrappers that change the output, tools or location, but set no variable that a Jenkinsfile reads. */
     private static final List<String> SILENT = List.of(
             "timestamps",
             "ansiColor",
@@ -91,7 +91,7 @@ final class Wrappers {
         return region.isEmpty() ? Map.of() : Map.of("AWS_REGION", region, "AWS_DEFAULT_REGION", region);
     }
 
-    /** Each file of {@code configFile(fileId: …, variable: …)} has a path. */
+    /** Sets the variable of each {@code configFile(fileId: …, variable: …)} to a placeholder path. */
     private static Map<String, String> files(CallArguments args) {
         Map<String, String> paths = new LinkedHashMap<>();
         List<Object> all = new ArrayList<>(args.list("value"));
@@ -105,7 +105,7 @@ final class Wrappers {
         return paths;
     }
 
-    /** {@code wrap([$class: 'BuildUser'])} says who started the build. */
+    /** {@code wrap([$class: 'BuildUser'])} sets variables for the user who started the build. */
     private static Map<String, String> user(CallArguments args) {
         boolean user = args.values().get("value") instanceof Map<?, ?> map
                 ? "BuildUser".equals(map.get(Symbols.KIND))

@@ -1,2 +1,2 @@
-/** Jenkins' own steps and directives in such a run. */
+/** Jenkins' standard steps and directives, for pipelines that run without Jenkins. */
 package io.jenkins.plugins.greyrelease.pipeline.steps;
