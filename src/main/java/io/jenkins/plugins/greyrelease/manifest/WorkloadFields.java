@@ -13,7 +13,7 @@ public final class WorkloadFields {
         return (PodTemplateSpec) spec(workload, "template");
     }
 
-    /** A copy with another pod template. It shares everything else with the original. */
+    /** Returns a shallow copy of the workload with a different pod template. */
     public static <T extends HasMetadata> T withTemplate(T workload, PodTemplateSpec template) {
         return ObjectShape.with(workload, "spec", ObjectShape.with(spec(workload), "template", template));
     }
@@ -27,7 +27,7 @@ public final class WorkloadFields {
         return status != null && ObjectShape.get(status, "readyReplicas") instanceof Integer ready ? ready : 0;
     }
 
-    /** A field of {@code spec}; null if it is not set. */
+    /** Returns a field of {@code spec}, or null if the field is not set. */
     public static Object spec(HasMetadata workload, String field) {
         return ObjectShape.get(spec(workload), field);
     }

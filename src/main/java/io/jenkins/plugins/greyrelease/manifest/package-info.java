@@ -1,2 +1,2 @@
-/** Kubernetes objects as people write them: YAML and JSON files, read strictly, every problem with file and line. */
+/** Strict parsing of Kubernetes manifests in YAML and JSON. Every problem is reported with its file and line. */
 package io.jenkins.plugins.greyrelease.manifest;

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.plan;
 
 import java.util.List;
 
-/** Arguments that were refused before anything changed; the message lists every problem. */
+/** Thrown when arguments are rejected before anything has changed. The message lists every problem. */
 public final class BadArgumentsException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -10,7 +10,7 @@ public final class BadArgumentsException extends RuntimeException {
     private final transient List<Problem> misplaced;
 
     /**
-     * @param what whose arguments they are
+     * @param what the step or command that received the arguments
      * @param problems at least one
      */
     public BadArgumentsException(String what, List<String> problems) {
@@ -28,7 +28,7 @@ public final class BadArgumentsException extends RuntimeException {
         this.misplaced = List.copyOf(misplaced);
     }
 
-    /** Each problem by itself. */
+    /** The individual problems. */
     public List<String> problems() {
         return Problem.texts(problems);
     }

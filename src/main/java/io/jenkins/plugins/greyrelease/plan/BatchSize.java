@@ -7,11 +7,11 @@ import java.util.regex.Pattern;
 /** The size of one batch, as the user wrote it. */
 public sealed interface BatchSize {
 
-    /** What {@link #parse} takes, for messages. */
+    /** Describes the values that {@link #parse} accepts, for error messages. */
     String ALLOWED = "a number of pods from 1, a percentage from '1%' to '100%', or 'rest'";
 
     /**
-     * So many pods.
+     * A fixed number of pods.
      *
      * @param count 1 or more
      */
@@ -29,8 +29,8 @@ public sealed interface BatchSize {
     }
 
     /**
-     * So many hundredths of the total. It is the batch's own size, not what is reached with it: five times 20 %, not
-     * 20, 40, 60, 80, 100.
+     * A percentage of the total. Percentages are not cumulative: five equal batches are 20 % each, not 20, 40, 60, 80,
+     * 100.
      *
      * @param percent 1 to 100
      */
@@ -47,7 +47,7 @@ public sealed interface BatchSize {
         }
     }
 
-    /** All that earlier batches left. */
+    /** All pods that remain after the earlier batches. */
     record Rest() implements BatchSize {
         @Override
         public String toString() {
@@ -56,11 +56,11 @@ public sealed interface BatchSize {
     }
 
     /**
-     * Reads a size as a Jenkinsfile or a command line has it: {@code 3}, {@code '3'}, {@code '50%'}, {@code 'rest'}.
+     * Parses a size from a Jenkinsfile or a command line: {@code 3}, {@code '3'}, {@code '50%'} or {@code 'rest'}.
      *
-     * @param value a whole number or text
-     * @throws IllegalArgumentException for anything else, {@code 1.4} and {@code 0} among it; the message says what is
-     *     allowed
+     * @param value an integer or a string
+     * @throws IllegalArgumentException for any other value, including {@code 1.4} and {@code 0}; the message lists the
+     *     allowed forms
      */
     static BatchSize parse(Object value) {
         String text = String.valueOf(value).strip();

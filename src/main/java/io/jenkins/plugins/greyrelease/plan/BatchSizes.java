@@ -3,21 +3,21 @@ package io.jenkins.plugins.greyrelease.plan;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Batch sizes as pod counts of one total. */
+/** Converts batch sizes to pod counts for a given total. */
 final class BatchSizes {
     private BatchSizes() {}
 
     /**
-     * The pods each batch adds, never more than are left; a percentage is of the total and rounds up. Batches that are
-     * done keep their size, the last batch takes the rest; pods that are wanted after all batches are done make one
-     * more.
+     * Returns the number of pods that each batch adds, which never exceeds the remaining pods. A percentage refers to
+     * the total and is rounded up. Completed batches keep their size, and the last batch takes the rest. If more pods
+     * are desired after all batches have completed, they form an extra batch.
      *
-     * <p>Example: {@code 1, 4, rest} of 10 is 1, 4, 5; of 3 it is 1, 2, 0. Five times 20 % of 3 is 1, 1, 1, 0, 0.
-     * {@code 1, 4, 5} of 10, batch 1 done, then 20 are wanted: 1, 4, 15. With 3 wanted: 1, 2, 0.
+     * <p>Example: {@code 1, 4, rest} of 10 is 1, 4, 5; of 3 it is 1, 2, 0. Five times 20 % of 3 is 1, 1, 1, 0, 0. With
+     * {@code 1, 4, 5} of 10 and batch 1 completed, scaling to 20 gives 1, 4, 15, and scaling to 3 gives 1, 2, 0.
      *
-     * @param done sizes of the batches that are done
-     * @param left pods that the done ones have not reached, 0 or more
-     * @param total pods, 0 or more
+     * @param done the sizes of the completed batches
+     * @param left the pods that the completed batches have not covered, 0 or more
+     * @param total the number of pods, 0 or more
      */
     static List<Integer> of(List<BatchSize> batches, List<Integer> done, int left, int total) {
         List<Integer> sizes = new ArrayList<>(done);
@@ -34,16 +34,16 @@ final class BatchSizes {
         return sizes;
     }
 
-    /** How many pods of the total the batches do not cover, 0 if one is the rest. */
+    /** The number of pods that the batches do not cover; 0 if one batch is {@code rest}. */
     static int missing(List<BatchSize> batches, int total) {
         long covered = batches.stream().mapToLong(b -> wanted(b, total, total)).sum();
         return (int) Math.max(0, total - covered);
     }
 
     /**
-     * How many pods the batches want beyond the total. Rounding up is not held against them.
+     * The number of pods by which the batches exceed the total. An excess caused by rounding up is ignored.
      *
-     * <p>Example: five times 20 % of 3 is 0 beyond; {@code 1, 100%} of 3 is 1.
+     * <p>Example: five times 20 % of 3 exceeds it by 0; {@code 1, 100%} of 3 exceeds it by 1.
      */
     static int beyond(List<BatchSize> batches, int total) {
         long hundredths = 0;

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Who gets how many new pods when: a release's batches as waves over its clusters. Immutable.
+ * The batches of a release as waves over its clusters, which determine when each cluster gets how many new pods.
+ * Immutable.
  *
- * @param request what was asked
- * @param desired pods that each cluster wants, in the request's order of clusters
- * @param waves in order; in {@code sequence} all of the first cluster, then all of the second
+ * @param desired the desired pods of each cluster, in the request's order of clusters
+ * @param waves in order; with {@code sequence}, all waves of the first cluster, then all of the second
  */
 public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave> waves) {
 
@@ -22,14 +22,14 @@ public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave>
     }
 
     /**
-     * Makes the plan.
+     * Creates the plan.
      *
-     * <p>Example: batches 1, 4, 5 over two clusters of ten in {@code sequence} are six waves of 1, 4, 5, 1, 4, 5 pods;
-     * batches 4, rest in {@code even} are two waves of 2 + 2 and 8 + 8; in {@code fill}, of 4 + 0 and 6 + 10.
+     * <p>Example with two clusters of ten pods: batches 1, 4, 5 with {@code sequence} give six waves of 1, 4, 5, 1, 4,
+     * 5 pods. Batches 4, rest give two waves: 2 + 2 and 8 + 8 with {@code even}, or 4 + 0 and 6 + 10 with {@code fill}.
      *
      * @param desired pods per cluster, 0 or more, for every cluster of the request
-     * @throws BadArgumentsException if a cluster's number is missing, or the batches do not cover a total, or cover
-     *     more and the request is strict
+     * @throws BadArgumentsException if a cluster's count is missing, if the batches do not cover a total, or if they
+     *     exceed it and the request is strict
      */
     public static Plan of(PlanRequest request, Map<String, Integer> desired) {
         Map<String, Integer> ordered = ordered(request, desired);
@@ -38,8 +38,8 @@ public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave>
     }
 
     /**
-     * The plan of a release that began with other numbers: as {@link #of}, but batches that do not cover what is wanted
-     * by now are no error, the last one takes the rest.
+     * Creates the plan of a release in progress whose pod counts may have changed since it started. Unlike in
+     * {@link #of}, the batches need not cover the total: the last batch takes the rest.
      *
      * @param desired pods per cluster, for every cluster of the request
      * @param begun see {@link #resized}
@@ -50,15 +50,15 @@ public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave>
     }
 
     /**
-     * The plan after the desired numbers changed: waves that are done stay as they are, percentages are counted anew,
-     * the last batch takes the rest, no target is below what its cluster has.
+     * Returns the plan for new desired pod counts. Completed waves are unchanged, percentages are recalculated, the
+     * last batch takes the rest, and no target is below the pods that its cluster already has.
      *
      * @param newDesired pods per cluster, 0 or more, for every cluster of the request
-     * @param done waves of this plan that are done; in {@code sequence} the first ones of each cluster
-     * @param begun the number of the wave that runs in a cluster: the cluster stays in it, and it has its check, even
-     *     where the waves that are done are enough by now. 1 and 2 pods are done, the third wave runs, and the app
-     *     shrinks to 3
-     * @throws BadArgumentsException if a cluster's number is missing
+     * @param done the completed waves of this plan; with {@code sequence}, the first waves of each cluster
+     * @param begun the number of the wave in progress, by cluster. The cluster stays in that wave and the wave's check
+     *     runs, even if the completed waves already cover the new count. Example: waves of 1 and 2 pods are complete,
+     *     the third is in progress, and the app is scaled down to 3
+     * @throws BadArgumentsException if a cluster's count is missing
      */
     public Plan resized(Map<String, Integer> newDesired, List<Wave> done, Map<String, Integer> begun) {
         Map<String, Integer> ordered = ordered(request, newDesired);
@@ -67,7 +67,7 @@ public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave>
                 : new Plan(request, ordered, WavePlanner.waves(request, ordered, done, begun));
     }
 
-    /** The identity that votes and labels bind; see {@link PlanRequest#hash}. */
+    /** The hash that votes and labels refer to; see {@link PlanRequest#hash}. */
     public String hash() {
         return request.hash();
     }
@@ -77,15 +77,15 @@ public record Plan(PlanRequest request, Map<String, Integer> desired, List<Wave>
         return waves.stream().filter(w -> w.in(cluster).isPresent()).toList();
     }
 
-    /** Pods wanted over all clusters. */
+    /** The desired pods of all clusters together. */
     public int total() {
         return desired.values().stream().mapToInt(Integer::intValue).sum();
     }
 
     /**
-     * The plan for people: a line for each wave in each cluster that it changes, with the pods added and reached. A
-     * column for each cluster would make the table grow with the square of the fleet. Waves of clusters without pods
-     * stand last, as they are carried out.
+     * Formats the plan as a table with one row for each wave and cluster, showing the pods added and the resulting
+     * count. A column for each cluster would make the table grow quadratically with the fleet. Waves of clusters
+     * without pods come last, which is the order in which they run.
      */
     public String table() {
         List<List<String>> rows = new ArrayList<>();

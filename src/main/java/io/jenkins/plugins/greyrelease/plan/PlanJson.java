@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A plan as JSON, to keep and to read again. */
+/** Serializes a plan to JSON and parses it again. */
 public final class PlanJson {
     private static final String KIND = "grey-release/plan/v1";
 
@@ -22,16 +22,16 @@ public final class PlanJson {
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
-    /** What a plan may have beside it, see {@code SavedRelease}. */
+    /** The key of optional release data that is stored next to the plan; see {@code SavedRelease}. */
     public static final String RELEASE = "release";
 
     private PlanJson() {}
 
     /**
-     * The whole plan; ends with a line break.
+     * Serializes the whole plan, with a trailing newline.
      *
-     * @throws IllegalArgumentException if the plan was resized while its release ran: what was done until then follows
-     *     from no request, so that nobody could tell such a plan from one that was edited
+     * @throws IllegalArgumentException if the plan was resized during its release. Such a plan cannot be derived from
+     *     its request, so it would be indistinguishable from an edited plan
      */
     public static String write(Plan plan) {
         if (!followsFromItsRequest(plan)) {
@@ -46,10 +46,10 @@ public final class PlanJson {
     }
 
     /**
-     * Reads what {@link #write} wrote.
+     * Parses the output of {@link #write}.
      *
-     * @param file its name, for messages
-     * @throws BadArgumentsException if it is no plan, or its waves or its hash do not follow from its request
+     * @param file the file name for error messages
+     * @throws BadArgumentsException if the text is not a valid plan, or if its waves or hash do not match its request
      */
     public static Plan read(String file, String text) {
         Document document;
@@ -79,12 +79,12 @@ public final class PlanJson {
         try {
             return Plan.of(plan.request(), plan.desired()).equals(plan);
         } catch (BadArgumentsException e) {
-            // Its batches do not even cover what is wanted by now.
+            // The batches no longer cover the desired pods.
             return false;
         }
     }
 
-    /** Which part has another form, in the document's own words: Jackson's would name classes. */
+    /** Describes the invalid field by its JSON path, because Jackson's own message would name Java classes. */
     private static String said(MismatchedInputException e) {
         String where = e.getPath().stream()
                 .map(part -> part.getFieldName() == null ? "[" + part.getIndex() + "]" : "." + part.getFieldName())

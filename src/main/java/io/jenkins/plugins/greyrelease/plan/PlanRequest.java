@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What a plan is made from: the part of a release's arguments that a vote binds.
+ * The input of a plan: the arguments of a release that a vote is bound to.
  *
- * @param app name of the Deployment
- * @param namespace where it lives
- * @param clusters in order, no two alike
- * @param batches sizes in order
- * @param spread how they are counted
- * @param maxParallel clusters at once in {@code sequence}
- * @param strict whether batches beyond the total are refused
- * @param policy the other arguments that a vote binds, as canonical text
+ * @param app the name of the Deployment
+ * @param clusters in order, without duplicates
+ * @param batches the batch sizes, in order
+ * @param spread how batches are distributed over the clusters
+ * @param maxParallel the number of concurrent clusters with {@code sequence}
+ * @param strict whether batches that exceed the total are rejected
+ * @param policy the other arguments that a vote is bound to, as a canonical string
  */
 public record PlanRequest(
         String app,
@@ -31,14 +30,14 @@ public record PlanRequest(
         batches = List.copyOf(batches);
     }
 
-    /** The same in these clusters. */
+    /** Returns a copy for these clusters. */
     public PlanRequest in(List<String> others) {
         return new PlanRequest(app, namespace, others, batches, spread, maxParallel, strict, policy);
     }
 
     /**
-     * SHA-256 over the request, as 64 hex digits. The desired numbers of pods are left out: they drift while a release
-     * runs, and a run that is started again must find its own release.
+     * The SHA-256 of the request, as 64 hex digits. It excludes the desired pod counts, because they change while a
+     * release runs and a restarted run must still find its release.
      */
     public String hash() {
         String canonical = String.join(

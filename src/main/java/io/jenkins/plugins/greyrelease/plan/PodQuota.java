@@ -5,31 +5,32 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Hands out pods to clusters, one by one, in proportion to what they want. This is the quota method (Balinski and
- * Young, "The Quota Method of Apportionment", American Mathematical Monthly 82, 1975): no cluster is ever a whole pod
- * from its share, and none loses a pod when there are more to hand out, which largest remainders would let happen (the
- * Alabama paradox).
+ * Assigns pods to clusters one at a time, in proportion to their desired counts. This is the quota method (Balinski and
+ * Young, "The Quota Method of Apportionment", American Mathematical Monthly 82, 1975). A cluster always stays within
+ * one pod of its share, and never loses a pod when the total grows. The largest remainder method would allow such a
+ * loss (the Alabama paradox).
  *
- * <p>The n-th pod goes to the cluster, of those below their share of n pods, whose next pod is due first, that is whose
- * (pods + 1) / desired is smallest; to the first of equals.
+ * <p>Among the clusters that are below their share of n pods, the n-th pod goes to the cluster with the smallest (pods
+ * + 1) / desired. Ties go to the first cluster.
  *
- * <p>Example: clusters of 6 and 3. The first pod: due 1/6 and 1/3, to the first. The second: the first's share is 1.33,
- * it has 1; due 2/6 and 1/3 are equal, to the first. The third: the first's share is 2 and it has 2, so to the second.
+ * <p>Example with clusters of 6 and 3 pods. Pod 1: the ratios are 1/6 and 1/3, so the first cluster gets it. Pod 2: the
+ * first cluster has 1 pod and a share of 1.33, and the ratios 2/6 and 1/3 are equal, so the first cluster gets it. Pod
+ * 3: the first cluster has 2 pods and a share of 2, so the second cluster gets it.
  */
 final class PodQuota {
     private final long total;
     private long handedOut;
-    /** Clusters that have their share for now; the one that is below it first comes first. */
+    /** The clusters that currently have their share, ordered by when they will fall below it. */
     private final PriorityQueue<Place> served = new PriorityQueue<>(Comparator.comparingLong(this::belowShareFrom));
-    /** Clusters that are below their share; the one whose next pod is due first comes first. */
+    /** The clusters that are below their share, ordered by when their next pod is due. */
     private final PriorityQueue<Place> below = new PriorityQueue<>(PodQuota::dueBefore);
 
     private record Place(String cluster, int order, long desired, long pods) {}
 
     /**
-     * @param desired pods that each cluster wants, in order
-     * @param placed pods that each has
-     * @param handedOut pods that all have together, as far as they are still wanted
+     * @param desired the desired pods of each cluster, in order
+     * @param placed the pods already assigned to each cluster
+     * @param handedOut the total of assigned pods, excluding pods beyond a cluster's desired count
      */
     PodQuota(Map<String, Integer> desired, Map<String, Integer> placed, int handedOut) {
         this.total = desired.values().stream().mapToInt(Integer::intValue).sum();
@@ -43,9 +44,9 @@ final class PodQuota {
     }
 
     /**
-     * The cluster that gets the next pod.
+     * Returns the cluster that gets the next pod.
      *
-     * @throws java.util.NoSuchElementException if all have what they want
+     * @throws java.util.NoSuchElementException if all clusters have their desired count
      */
     String next() {
         handedOut++;

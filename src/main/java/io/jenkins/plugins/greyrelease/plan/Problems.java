@@ -4,17 +4,17 @@ import edu.umd.cs.findbugs.annotations.CheckForNull;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects everything that is wrong with a set of arguments, so that it is said once and whole. Not thread-safe. */
+/** Collects all problems with a set of arguments, so that they are reported together. Not thread-safe. */
 public final class Problems {
     private final List<Problem> found = new ArrayList<>();
     private final List<Problem> misplaced = new ArrayList<>();
 
     /**
-     * Notes a bad argument.
+     * Records an invalid argument.
      *
-     * @param parameter its name, as the user writes it
-     * @param value what was given; null: the default is wrong together with others
-     * @param allowed what would be right
+     * @param parameter the name as the user writes it
+     * @param value the given value; null if the default conflicts with other arguments
+     * @param allowed describes the valid values
      */
     public void bad(String parameter, @CheckForNull Object value, String allowed) {
         add(new Problem(parameter, value, allowed, List.of()));
@@ -41,20 +41,20 @@ public final class Problems {
         add(Problem.of(problem));
     }
 
-    /** What was noted so far, in order. */
+    /** The problems recorded so far, in order. */
     public List<String> found() {
         return Problem.texts(found);
     }
 
-    /** Whether nothing is wrong. */
+    /** Whether no problem was recorded. */
     public boolean none() {
         return found.isEmpty();
     }
 
     /**
-     * Speaks, if there is anything to say.
+     * Throws if any problem was recorded.
      *
-     * @param what whose arguments they are, such as {@code canaryBatch}
+     * @param what the step or command that received the arguments, such as {@code canaryBatch}
      * @throws BadArgumentsException with all problems
      */
     public void throwIfAny(String what) {

@@ -1,11 +1,11 @@
 package io.jenkins.plugins.greyrelease.plan;
 
-/** How batches are counted over clusters. */
+/** The ways to distribute batches over clusters. */
 public enum Spread {
-    /** Cluster after cluster, each with all batches. */
+    /** One cluster after another, each with all batches. */
     SEQUENCE,
-    /** Each batch over all clusters in proportion to their size. */
+    /** Each batch is split over all clusters in proportion to their size. */
     EVEN,
-    /** Counted over the fleet, first cluster first. */
+    /** Batches count pods of the whole fleet and fill the clusters in order. */
     FILL
 }

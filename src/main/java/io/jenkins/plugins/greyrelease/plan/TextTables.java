@@ -9,17 +9,20 @@ import java.util.stream.IntStream;
 public final class TextTables {
     private TextTables() {}
 
-    /** Rows of equal length, columns padded to their widest cell, two blanks between them, each line ended. */
+    /**
+     * Formats rows that have the same number of cells. Columns are padded to their widest cell and separated by two
+     * spaces. Every line ends with a newline.
+     */
     public static String aligned(List<List<String>> rows) {
         return lines(rows, widths(rows, endless(rows)));
     }
 
     /**
-     * The same for a terminal: where the other columns leave no room for the last one, their longest cells stand out,
-     * and move the rest of their own row only. Lines that do not fit all the same are broken.
+     * Formats rows for a terminal. If the other columns leave no room for the last column, their longest cells overflow
+     * and shift only the rest of their own row. Lines that are still too long are wrapped.
      *
-     * @param width columns of the terminal
-     * @param indent stands before each further line of a row
+     * @param width the width of the terminal
+     * @param indent the prefix of continuation lines
      */
     public static String fitted(List<List<String>> rows, int width, String indent) {
         int[] widths = widths(rows, endless(rows));
@@ -36,7 +39,7 @@ public final class TextTables {
         return widths;
     }
 
-    /** The widths with the widest made smaller, until all columns but the last one fit. */
+    /** Repeatedly shrinks the widest column until all columns except the last fit. */
     private static int[] narrowed(int[] widths, int room) {
         int[] narrow = widths.clone();
         int others = widths.length - 1;
@@ -55,7 +58,7 @@ public final class TextTables {
         return narrow;
     }
 
-    /** The widest cell of each column that is not wider than this. */
+    /** For each column, the width of its widest cell that is within the column's limit. */
     private static int[] widths(List<List<String>> rows, int[] most) {
         int[] widths = new int[most.length];
         for (List<String> row : rows) {
@@ -81,10 +84,10 @@ public final class TextTables {
     }
 
     /**
-     * Breaks a line between words, so that it fits.
+     * Wraps a line at word boundaries.
      *
-     * @param width columns of the terminal
-     * @param indent stands before each further line
+     * @param width the width of the terminal
+     * @param indent the prefix of continuation lines
      */
     public static String wrapped(String line, int width, String indent) {
         if (width(line) <= width) {
@@ -105,7 +108,10 @@ public final class TextTables {
         return text.append(now).toString();
     }
 
-    /** How many columns of a terminal a text takes: characters of East Asia take two, accents none. */
+    /**
+     * The display width of a string in a terminal. East Asian characters take two columns, and combining marks take
+     * none.
+     */
     public static int width(CharSequence text) {
         return text.codePoints().map(TextTables::width).sum();
     }

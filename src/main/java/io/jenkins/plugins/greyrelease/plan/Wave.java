@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A batch as one step of the whole release: one cluster in {@code sequence}, several in {@code even} and {@code fill}.
+ * A batch as one step of the whole release. It covers one cluster with {@code sequence}, and several with {@code even}
+ * and {@code fill}.
  *
- * @param batch counted from 1; in {@code sequence} within its cluster
- * @param batches how many there are
- * @param targets the clusters it changes, in the plan's order
+ * @param batch the batch number, starting at 1; with {@code sequence}, counted within its cluster
+ * @param batches the number of batches
+ * @param targets the clusters that the wave changes, in the plan's order
  */
 public record Wave(int batch, int batches, List<Target> targets) {
     public Wave {
@@ -16,20 +17,19 @@ public record Wave(int batch, int batches, List<Target> targets) {
     }
 
     /**
-     * What a wave does in one cluster.
+     * The change that a wave makes in one cluster.
      *
-     * @param cluster name
-     * @param from canary pods before it
-     * @param to canary pods after it, at least {@code from}
+     * @param from the canary pods before the wave
+     * @param to the canary pods after the wave, at least {@code from}
      */
     public record Target(String cluster, int from, int to) {}
 
-    /** What it does in this cluster, if anything. */
+    /** The target for this cluster, if the wave changes it. */
     public Optional<Target> in(String cluster) {
         return targets.stream().filter(t -> t.cluster().equals(cluster)).findFirst();
     }
 
-    /** Pods it adds, over all clusters. */
+    /** The number of pods that the wave adds in all clusters. */
     public int size() {
         return targets.stream().mapToInt(t -> t.to() - t.from()).sum();
     }

@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Turns batch sizes into waves over the clusters of one lane: pod by pod, so that nothing is ever taken back. */
+/**
+ * Converts batch sizes into the waves of one lane, which is a single cluster with {@code sequence} and otherwise the
+ * whole fleet. Pods are assigned one at a time, so a cluster's count never decreases.
+ */
 final class WavePlanner {
     private final Map<String, Integer> desired;
     private final int total;
@@ -20,10 +23,10 @@ final class WavePlanner {
     }
 
     /**
-     * The waves of a request, lane after lane.
+     * Returns the waves of a request, one lane after another.
      *
-     * @param done waves that are done; kept as they are
-     * @param begun clusters that stay in the wave of that number
+     * @param done the completed waves, which are kept unchanged
+     * @param begun the number of the wave in progress, by cluster; the cluster stays in that wave
      */
     static List<Wave> waves(
             PlanRequest request, Map<String, Integer> desired, List<Wave> done, Map<String, Integer> begun) {
@@ -40,8 +43,8 @@ final class WavePlanner {
     }
 
     /**
-     * One lane. Waves that add nothing vanish; but an app of zero pods, alone or in a fleet, still gets its new
-     * template: it rides in the last wave.
+     * Returns the waves of one lane. Waves that add no pods are dropped. A cluster in which the app has zero pods still
+     * needs the new template, so it joins the last wave.
      */
     private List<Wave> lane(List<BatchSize> batches, List<Wave> done, Map<String, Integer> begun) {
         List<Map<String, Integer>> steps = new ArrayList<>();
@@ -69,7 +72,7 @@ final class WavePlanner {
                 .toList();
         if (!empty.isEmpty()) {
             if (steps.size() == done.size()) {
-                // What is done is not changed any more.
+                // Completed waves must not change.
                 steps.add(new LinkedHashMap<>());
             }
             empty.forEach(cluster -> steps.get(steps.size() - 1).put(cluster, 0));
@@ -77,7 +80,9 @@ final class WavePlanner {
         return numbered(steps);
     }
 
-    /** Pods placed as far as they are still wanted: a cluster that was made smaller may have more than that. */
+    /**
+     * The number of assigned pods that are still desired. A cluster that was scaled down may have been assigned more.
+     */
     private int reached() {
         return desired.entrySet().stream()
                 .mapToInt(each -> Math.min(each.getValue(), placed.get(each.getKey())))

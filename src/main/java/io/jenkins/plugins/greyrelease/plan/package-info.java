@@ -1,2 +1,2 @@
-/** Batches, waves and the plan of a release, with its hash. Pure values. */
+/** Batches, waves and the plan of a release, with its hash. Contains only value types and pure functions. */
 package io.jenkins.plugins.greyrelease.plan;

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The results are those of Kubernetes' own {@code strategicpatch.StrategicMergeMapPatch} for a pod's spec. */
+/** The expected results come from Kubernetes' own {@code strategicpatch.StrategicMergeMapPatch} for a pod spec. */
 class StrategicMergeTest {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Object, patch and result, in this order. */
+    /** Each example has three lines: the object, the patch and the result. */
     private static final String MERGED = """
         {"containers":[{"name":"a","image":"a:1"},{"name":"b","image":"b:1"}]}
         {"containers":[{"name":"b","image":"b:2"}]}

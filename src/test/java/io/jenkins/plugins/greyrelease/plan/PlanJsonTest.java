@@ -38,7 +38,10 @@ class PlanJsonTest {
         assertThat(PlanJson.read("plan.json", PlanJson.write(plan))).isEqualTo(plan);
     }
 
-    /** People keep plans, and the labels of releases under way hold such hashes: neither may change. */
+    /**
+     * Users store plans, and the labels of releases in progress contain their hashes, so neither the format nor the
+     * hash may change.
+     */
     @ParameterizedTest
     @CsvSource({
         "sequence, 7193e136d0d6af3e7e3bb3e56f4462f914a665c8c02fc5c357ded2a4f628a425",
