@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * One answer for certain calls.
+ * A rule that provides the answer for matching calls.
  *
- * @param step name of the step; empty for any
- * @param match found somewhere in the command
+ * @param step the name of the step; empty for any step
+ * @param match may match anywhere in the command
  */
 record AnswerRule(Optional<String> step, Pattern match, StepAnswer answer) {
 
@@ -22,9 +22,9 @@ record AnswerRule(Optional<String> step, Pattern match, StepAnswer answer) {
     }
 
     /**
-     * Reads one entry; notes everything that is wrong in it.
+     * Parses one entry and records all its problems.
      *
-     * @param source what to call it in reports
+     * @param source the name of the entry in reports
      */
     static Optional<AnswerRule> read(YamlFields rule, String source) {
         Optional<String> step = rule.text("step");
@@ -55,7 +55,7 @@ record AnswerRule(Optional<String> step, Pattern match, StepAnswer answer) {
                 return Optional.of(duration);
             }
         } catch (DateTimeException e) {
-            // said below, with the value as the user wrote it
+            // Reported below, with the value as the user wrote it.
         }
         rule.bad("duration", "'" + text + "' must be such as 30s, 5m or 1h30m");
         return Optional.empty();

@@ -22,10 +22,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Counts an app's pods in one cluster as they come and go. Old are those of the templates that ran when the watch, or
- * the latest release, began; ready are those that serve: ready and not about to end.
+ * Tracks the pod counts of an app in one cluster. A pod is old if its template was running when the watch or the latest
+ * release started. A pod is ready if it is Ready and not terminating.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Use it only on the simulation thread.
  */
 public final class AppWatch {
     private static final String HASH = "pod-template-hash";
@@ -36,7 +36,7 @@ public final class AppWatch {
     private final String app;
     private final String title;
     private final Deployment first;
-    /** Null where no route leads to anything. */
+    /** Null if the namespace has no routes. */
     private final SimulatedGateway gateway;
 
     private final Map<String, Pod> pods = new TreeMap<>();
@@ -62,16 +62,16 @@ public final class AppWatch {
     }
 
     /**
-     * Begins to watch; empty if the cluster does not have the app.
+     * Starts a watch. Returns empty if the cluster does not have the app.
      *
-     * @param title what the report calls it: the name, or more where two apps share it
+     * @param title the app's name in the report, qualified if two apps have the same name
      */
     public static Optional<AppWatch> of(ApiServer server, String namespace, String app, String title, Scheduler time) {
         return server.find(Kind.DEPLOYMENT, namespace, app)
                 .map(deployment -> new AppWatch(server, deployment, title, time));
     }
 
-    /** A new release begins: what runs now is the old version from here on. */
+    /** Called when a new release starts. The pods that are running become the old version. */
     void released() {
         oldHashes.clear();
         pods.values().forEach(pod -> oldHashes.add(hash(pod)));
@@ -94,12 +94,12 @@ public final class AppWatch {
         return title;
     }
 
-    /** The Deployment as it was when the watch began. */
+    /** The Deployment as it was when the watch started. */
     Deployment first() {
         return first;
     }
 
-    /** The images of the Deployment as it is now, separated by blanks. */
+    /** The current images of the Deployment, separated by spaces. */
     public String images() {
         return String.join(
                 " ",
@@ -108,7 +108,7 @@ public final class AppWatch {
                         .toList());
     }
 
-    /** The numbers now, if a change may have changed them since they were last asked for. */
+    /** Returns the current counts, or empty if nothing has changed since the last call. */
     public Optional<PodSample> sample(Duration at) {
         if (!changed) {
             return Optional.empty();
@@ -129,8 +129,8 @@ public final class AppWatch {
     }
 
     /**
-     * The largest share that a route gives the new pods; requests with a header of their own are no part of it. Null
-     * where no route leads to the app.
+     * The largest share of requests that any route sends to the new pods, excluding requests that are selected by a
+     * header. Null if no route leads to the app.
      */
     private Double routed() {
         return gateway == null
@@ -181,7 +181,8 @@ public final class AppWatch {
     }
 
     /**
-     * While a release shrinks the stable Deployment, its label keeps what the app wants; an extra canary is beside it.
+     * While a release scales down the stable Deployment, a label holds the app's desired count. A surge canary is
+     * additional, so the Deployment's own replica count applies.
      */
     private void desired(Deployment deployment) {
         latest = deployment;

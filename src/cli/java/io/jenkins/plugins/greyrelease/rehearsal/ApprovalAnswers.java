@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who answers an approval of a rehearsal: the named voters if there are any, otherwise whoever answers all questions,
- * in the place of as many people as are needed.
+ * Answers an approval in a rehearsal. The named voters vote if there are any. Otherwise the input gate answers, on
+ * behalf of as many approvers as the quorum needs.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Use it only on the simulation thread.
  */
 final class ApprovalAnswers {
-    /** A ticket is looked at this often, and answers take a moment. */
+    /** Covers the polling interval of a ticket plus the response time. */
     private static final Duration UNTIL_SEEN = Duration.ofMinutes(3);
 
     private final RehearsalContext stage;
@@ -35,7 +35,7 @@ final class ApprovalAnswers {
         this.voters = stage.voters();
     }
 
-    /** The ticket where some of them vote. */
+    /** Sets the ticket through which some of the voters vote. */
     void ticket(Optional<TicketVotes> named) {
         ticket = named;
     }
@@ -44,7 +44,7 @@ final class ApprovalAnswers {
         return voters.<ApproverDirectory>map(named -> named).orElse(AnyoneMayApprove.MAY);
     }
 
-    /** Has it answered. */
+    /** Arranges for the approval request to be answered. */
     void ask(VoteRequest question, InputGate.Question asked, ApprovalRun run) {
         if (voters.isEmpty()) {
             // Every vote shows the question again, but more votes do not open a release window.

@@ -17,10 +17,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Watches the disruption budgets over an app's pods in one cluster: when they would let no pod go, and so hold up the
- * drain of a node.
+ * Watches the PodDisruptionBudgets that cover an app's pods in one cluster. It records when they allow no eviction and
+ * would therefore block a node drain.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Use it only on the simulation thread.
  */
 final class BudgetWatch {
     private static final String SEVERAL = "several budgets over the same pods, of which Kubernetes evicts none";
@@ -35,11 +35,11 @@ final class BudgetWatch {
     private Duration since = Duration.ZERO;
 
     /**
-     * Begins to watch.
+     * Starts the watch.
      *
-     * @param app as it is now: its template's labels say which budgets are meant
-     * @param title what the report calls the app
-     * @param at virtual time since the start
+     * @param app the current Deployment, whose template labels select the budgets
+     * @param title the app's name in the report
+     * @param at supplies the virtual time since the start
      */
     BudgetWatch(ApiServer server, Deployment app, String title, Supplier<Duration> at) {
         this.title = title;
@@ -80,7 +80,7 @@ final class BudgetWatch {
                 app.getSpec().getTemplate().getMetadata().getLabels());
     }
 
-    /** Name and terms of what decides over the pods now; empty if nothing does. */
+    /** The names and terms of the budgets that currently cover the pods; empty if there are none. */
     private List<String> meant() {
         if (budgets.isEmpty()) {
             return List.of();
@@ -105,7 +105,7 @@ final class BudgetWatch {
         return budgets.size() > 1 || budgets.values().stream().anyMatch(BudgetWatch::letsNoneGo);
     }
 
-    /** Where there are no pods, there is none that could be held. */
+    /** A budget without expected pods blocks nothing. */
     private static boolean letsNoneGo(PodDisruptionBudget budget) {
         var status = budget.getStatus();
         return status != null
@@ -122,7 +122,7 @@ final class BudgetWatch {
         }
     }
 
-    /** All budgets that ever decided over the app's pods; call it once, at the end. */
+    /** Returns all budgets that ever covered the app's pods. Call it once, at the end. */
     List<BudgetSpan> budgets() {
         close();
         blocking = List.of();

@@ -6,16 +6,16 @@ import io.jenkins.plugins.greyrelease.release.Releases;
 import io.jenkins.plugins.greyrelease.runtime.Ids;
 import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 
-/** Makes the engine that carries releases out in a rehearsal. */
+/** Creates the engine that runs the releases of a rehearsal. */
 @FunctionalInterface
 public interface EngineFactory {
 
     /**
-     * An engine over a fleet.
+     * Creates an engine for a fleet.
      *
-     * @param registries those that images come from
+     * @param registries the registries that images come from
      * @param scheduler virtual time
-     * @param ids its only chance
+     * @param ids the engine's only source of randomness
      */
     Releases create(Fleet fleet, Registries registries, Scheduler scheduler, Ids ids);
 }

@@ -12,13 +12,13 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * The people who operate the releases of a rehearsal: they do what a fault says, and decide how to go on when a release
- * is paused.
+ * The simulated operators of a rehearsal. They issue the commands that a fault specifies, and decide how to continue
+ * when a release is paused.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Use it only on the simulation thread.
  */
 final class Operators implements FaultTarget {
-    /** How long somebody thinks about a paused release. */
+    /** The time that an operator takes to decide about a paused release. */
     private static final Duration THINKS = Duration.ofMinutes(5);
 
     private static final String NAME = "an operator";
@@ -81,7 +81,7 @@ final class Operators implements FaultTarget {
 
     private void give(Command command, ReleaseJournal.Entry entry) {
         if (command == Command.PROMOTE_NOW) {
-            // a person says so: this is the approval of everything that is left
+            // A manual promotion approves all remaining batches.
             entry.spec()
                     .clusters()
                     .forEach(cluster -> invariants.permit(cluster, entry.spec().app(), Integer.MAX_VALUE));

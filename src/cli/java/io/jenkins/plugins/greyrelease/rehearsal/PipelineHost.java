@@ -52,9 +52,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** The surroundings of one grey step in a rehearsed pipeline. */
+/** The host of one plugin step in a rehearsed pipeline. */
 final class PipelineHost extends StepHost {
-    /** What a rehearsal is called as a run. */
+    /** The run id of a rehearsal. */
     static final String RUN = "rehearsal";
 
     private static final String MAVEN_SCANNER_REPORT = "target/sonar/report-task.txt";
@@ -147,11 +147,14 @@ final class PipelineHost extends StepHost {
         return AssumedImages.layers(order, stage.scheduler(), this::log);
     }
 
-    /** A Jenkins has a checkout; what is rehearsed may be a folder without one, or inside of it. */
+    /**
+     * Fakes the files of a Git checkout. Jenkins has a checkout, but the rehearsed directory may not be one, or may be
+     * a subdirectory of one.
+     */
     @Override
     public CompletableFuture<String> readFile(String path) {
         if (step().equals(StepCatalog.SONAR_GATE) && hasScannerReport(path)) {
-            // The simulated SonarQube knows nothing about the task and the project of a real report.
+            // The simulated SonarQube does not have the task and project of a real report.
             return CompletableFuture.completedFuture("ceTaskId=rehearsed");
         }
         return super.readFile(path)
@@ -214,12 +217,12 @@ final class PipelineHost extends StepHost {
     private void agreed(String cluster) {
         stage.invariants().agreed(cluster, spec);
         if (!hasBlock()) {
-            // no block, no question: the person who began the release approved all of it
+            // Without a block there is no check, so starting the release approves all batches.
             stage.invariants().permit(cluster, spec.app(), Integer.MAX_VALUE);
         }
     }
 
-    /** The block of a release is its check; the block of a task is work. */
+    /** Only the block of a release counts as a check. The block of a task does not. */
     @Override
     protected void ran(Map<String, String> environment, BodyResult end) {
         if (spec == null) {
@@ -232,7 +235,10 @@ final class PipelineHost extends StepHost {
         }
     }
 
-    /** The block is what approves the next batch; the invariants hear it from here, not from the engine. */
+    /**
+     * A passed block approves the next batch. The invariants are notified from here, so that they do not depend on the
+     * engine under test.
+     */
     private void permit(String app, CheckRun check) {
         List<String> together = spec.batches().spread() == Spread.SEQUENCE
                 ? List.of(check.clusters().split(" "))
@@ -254,7 +260,7 @@ final class PipelineHost extends StepHost {
 
     @Override
     protected void releases(ReleaseSpec released) {
-        // Without a registry, a rehearsal cannot know which digest a tag stands for.
+        // Without a registry, a rehearsal cannot resolve a tag to a digest.
         released.change().images().stream()
                 .filter(image -> !image.contains("@sha256:"))
                 .distinct()
@@ -262,7 +268,7 @@ final class PipelineHost extends StepHost {
                         tag, "the tag is released as written: it means one image, and the same one in every cluster"));
     }
 
-    /** The stand-ins of other systems find everything in order, unless a fault says otherwise. */
+    /** The fakes of external systems report success unless a fault is injected. */
     @Override
     protected void begins() {
         if (step().equals(StepCatalog.SONAR_GATE)) {
@@ -288,7 +294,7 @@ final class PipelineHost extends StepHost {
         polling.ticket(args.ticket());
     }
 
-    /** Says in log and report what a rehearsal takes for granted here because it cannot know. */
+    /** Records an assumption in the log and the report. */
     private void assume(String what, String answer) {
         log("assumed for " + what + ": " + answer);
         stage.recorder()
@@ -326,7 +332,7 @@ final class PipelineHost extends StepHost {
         polling.ask(question, asked, approval());
     }
 
-    /** They are made up from manifests. */
+    /** The clusters of a rehearsal are generated from manifests. */
     @Override
     public boolean hasPlannedClusters() {
         return false;
@@ -334,7 +340,7 @@ final class PipelineHost extends StepHost {
 
     @Override
     public void hide() {
-        // there is nothing to take back: whoever answers looks whether it is still asked
+        // There is no prompt to withdraw. Voters check whether the approval is still open.
     }
 
     @Override

@@ -47,7 +47,7 @@ final class RandomNamespace {
         return String.join("\n", documents);
     }
 
-    /** Each as {@code HTTPRoute/cart}. */
+    /** The routes, each in the form {@code HTTPRoute/cart}. */
     List<String> routes() {
         return routes;
     }

@@ -147,7 +147,7 @@ public final class RandomRehearsal {
         }
     }
 
-    /** A refusal does not wait for clusters that do not answer: what a dead process left there expires. */
+    /** A rejected release does not wait for unreachable clusters. Anything that a dead process left in them expires. */
     private Set<String> notAnswering(ReleaseResult end) {
         return end.outcome() == ReleaseResult.Outcome.REFUSED
                 ? fleet.clusters().stream()

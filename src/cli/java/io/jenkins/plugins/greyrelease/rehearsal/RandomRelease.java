@@ -21,14 +21,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * A release drawn from a seed: clusters and their sizes, batches, spread, a check that may say no, faults, and deaths
- * of the process that releases. The same seed, the same release.
+ * A release generated from a seed: clusters and their sizes, batches, spread, a check that may fail, faults, and
+ * crashes of the releasing process. The same seed gives the same release.
  *
- * @param replicas pods in each cluster, in the fleet's order
- * @param spec what is released
- * @param rejectedAt which run of the check, from 1, says no; {@link Integer#MAX_VALUE}: none
- * @param faults as {@code --fault} has them; all are over after half an hour
- * @param deaths of one process after the other
+ * @param replicas the pods in each cluster, in the fleet's order
+ * @param rejectedAt the run of the check that fails, starting at 1; {@link Integer#MAX_VALUE} if none fails
+ * @param faults in the syntax of {@code --fault}; all end after half an hour
+ * @param deaths the crashes of successive processes
  */
 record RandomRelease(
         Map<String, Integer> replicas, ReleaseSpec spec, int rejectedAt, List<String> faults, List<Death> deaths)
@@ -36,17 +35,17 @@ record RandomRelease(
     static final String APP = "cart";
     static final String NAMESPACE = "shop";
 
-    /** Calls that a longer release makes, and writes among them, roughly. */
+    /** Roughly the number of API calls of a long release, and the number of writes among them. */
     private static final int CALLS = 600;
 
     private static final int WRITES = 60;
 
     /**
-     * The end of a process that releases.
+     * A crash of the releasing process.
      *
-     * @param writes whether its writes are counted, or all its calls
-     * @param call at which of them it dies, from 1; later than its last: it lives
-     * @param away until the next process begins
+     * @param writes whether only writes are counted, instead of all calls
+     * @param call the call at which the process dies, starting at 1; the process survives if it makes fewer calls
+     * @param away the downtime until the next process starts
      */
     record Death(boolean writes, int call, Moment moment, Duration away) {}
 
@@ -55,7 +54,6 @@ record RandomRelease(
         return NAMESPACE + "/" + app + ":" + version;
     }
 
-    /** Draws. */
     static RandomRelease of(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Map<String, Integer> replicas = new LinkedHashMap<>();
@@ -110,7 +108,7 @@ record RandomRelease(
                 List.of());
     }
 
-    /** One cluster's troubles: with its image, its API server, its network, its machines, its owner. */
+    /** Generates the faults of one cluster, which affect its image, API server, network, nodes or the app's owner. */
     private static void draw(SplittableRandom random, String cluster, int pods, List<String> faults) {
         String here = "/" + cluster;
         switch (random.nextInt(10)) {
@@ -119,10 +117,11 @@ record RandomRelease(
             case 2 -> faults.add("broken-image:crashes-after=" + random.nextInt(1, 120) + "s" + here);
             case 3 -> faults.add("slow-start=" + random.nextInt(5, 60) + "s" + here);
             default -> {
-                // the image is as good here as it was
+                // No image fault.
             }
         }
-        // No client can keep pods that die while its write waits in a webhook: only where the new ones live
+        // No client can keep pods available that die while its write is stuck in a webhook. Slow writes are therefore
+        // used only if the new pods do not crash.
         boolean slow = pods % 2 == 0 && faults.stream().noneMatch(each -> each.matches(".*crashes-after.*" + here));
         switch (random.nextInt(7)) {
             case 0 -> faults.add("errors=409:20%" + here);
@@ -132,7 +131,7 @@ record RandomRelease(
             case 4 -> faults.add("slow-api=" + random.nextInt(1, 800) + "ms" + here);
             case 5 -> faults.add(slow ? "slow-writes=12s" + here : "errors=404:100%" + here + "@40s+5s");
             default -> {
-                // its API server answers as it should
+                // No API server fault.
             }
         }
         if (random.nextInt(4) == 0) {
@@ -168,12 +167,12 @@ record RandomRelease(
         return List.of(says());
     }
 
-    /** Whether a fault keeps the pods of the new version from serving. */
+    /** Whether a fault prevents the pods of the new version from serving. */
     boolean hasBrokenImage() {
         return faults.stream().anyMatch(fault -> fault.startsWith("broken-image"));
     }
 
-    /** In words, for the report of a failure. */
+    /** A human-readable summary for failure reports. */
     String says() {
         return "pods " + replicas + ", batches " + spec.batches().sizes() + " "
                 + spec.batches().spread() + " x" + spec.batches().maxParallel()

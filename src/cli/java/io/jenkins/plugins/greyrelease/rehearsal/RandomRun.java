@@ -136,7 +136,7 @@ final class RandomRun implements ReleaseHooks {
         }
     }
 
-    /** As in Jenkins, which stores it. */
+    /** Survives process restarts, because Jenkins persists this flag. */
     @Override
     public boolean hasBegun() {
         return hasBegun;
@@ -156,7 +156,7 @@ final class RandomRun implements ReleaseHooks {
         }
     }
 
-    /** Nobody resolves a conflict in the routes, so an operator ends the release. */
+    /** Route conflicts are never resolved in these scenarios, so an operator rolls the release back. */
     private void rollBackIfPaused() {
         if (life.alive() && !isDone() && entry.standsStill()) {
             release.command(Release.Command.ROLL_BACK_NOW, "operator")

@@ -17,7 +17,7 @@ interface RandomScenario {
     /** A summary for the report, followed by details if there are any. */
     List<String> describe();
 
-    /** Starts what else happens in a cluster while the releases run. */
+    /** Starts any other activity in a cluster while the releases run. */
     default void start(SimulatedCluster cluster, Scheduler time) {}
 
     /** A release that has not ended after this time counts as hanging. */

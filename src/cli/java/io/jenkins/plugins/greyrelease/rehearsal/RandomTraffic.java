@@ -96,7 +96,7 @@ final class RandomTraffic implements RandomScenario {
         if (random.chance(10) && routed) {
             routes.add(namespace.routes().get(0));
         } else if (namespace.routes().stream().anyMatch(route -> route.startsWith("ConfigMap"))) {
-            // A release uses rules for proxies only if it names them.
+            // A release uses ConfigMaps with proxy rules only if it names them explicitly.
             routes.addAll(namespace.routes().stream()
                     .filter(route -> route.startsWith("ConfigMap")
                             || route.equals(namespace.routes().get(0)))

@@ -57,13 +57,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Carries a Jenkinsfile out against simulated clusters in virtual time. The same options give the same trace.
+ * Runs a Jenkinsfile against simulated clusters in virtual time. The same options give the same trace.
  *
- * <p>Threads: everything happens on the thread that calls {@link #run}.
+ * <p>Everything happens on the thread that calls {@link #run}.
  */
 public final class Rehearsal {
     private static final Duration LONGEST = Duration.ofDays(30);
-    /** How long a release may be paused until the rehearsal gives it up. */
+    /** The time that a release may stay paused before the rehearsal abandons it. */
     private static final Duration PATIENCE = Duration.ofHours(6);
 
     private static final Duration LET_GO = Duration.ofMinutes(2);
@@ -80,7 +80,7 @@ public final class Rehearsal {
     private final SimulatedServices standIns;
     private final SimulatedRegistries registries;
     private final StepRegistry steps;
-    /** Empty: no step moves apps to other clusters. */
+    /** Empty if no step moves apps to other clusters. */
     private final Optional<ServiceGaps> gaps;
 
     private Rehearsal(RehearsalOptions options, EngineFactory engine, RehearsalProgress progress) {
@@ -145,12 +145,12 @@ public final class Rehearsal {
     }
 
     /**
-     * Rehearses.
+     * Runs a rehearsal.
      *
-     * @param progress sees it go by
-     * @throws UsageError if the Jenkinsfile is wrong in itself
-     * @throws BadArgumentsException for faults that cannot be
-     * @throws io.jenkins.plugins.greyrelease.manifest.ManifestException for manifests that cannot be used
+     * @param progress receives progress events
+     * @throws UsageError if the Jenkinsfile is invalid
+     * @throws BadArgumentsException if a fault is invalid
+     * @throws io.jenkins.plugins.greyrelease.manifest.ManifestException if the manifests are unusable
      */
     public static RehearsalResult run(RehearsalOptions options, EngineFactory engine, RehearsalProgress progress) {
         return run(options, engine, progress, clusters -> {});
@@ -167,7 +167,6 @@ public final class Rehearsal {
         return rehearsal.play();
     }
 
-    /** The pods of a namespace in all clusters; null: of all namespaces. */
     private PipelineOptions surroundings() {
         return options.surroundings().get().contrary(contrary);
     }
@@ -218,7 +217,7 @@ public final class Rehearsal {
                 : "the pipeline did not end within " + LONGEST.toDays() + " days";
     }
 
-    /** Tickets and those who are notified get a while to hear how it ended. */
+    /** Allows some time for the result to reach tickets and notification receivers. */
     private void lastWords(Optional<PipelineOutcome> outcome) {
         boolean success =
                 outcome.filter(end -> end.result() == BuildResult.SUCCESS).isPresent();
@@ -231,7 +230,7 @@ public final class Rehearsal {
         standIns.told().forEach(each -> recorder.mark(null, Mark.Kind.NOTE, each));
     }
 
-    /** It is a process of its own, and no part of the releases whose rules are watched. */
+    /** The autoscaler runs as a separate process, so the invariants of releases do not apply to it. */
     private Optional<AutoscaleService> autoscale() {
         RandomGenerator random = new SplittableRandom(options.seed());
         Optional<AutoscaleService> service = options.autoscale()
@@ -262,7 +261,7 @@ public final class Rehearsal {
         }
     }
 
-    /** The app's name, with its namespace where another namespace has one of that name. */
+    /** The app's name, qualified with its namespace if another namespace has an app of the same name. */
     private String title(ExpectedRelease demand) {
         boolean alone = demands.stream()
                 .filter(each -> each.app().equals(demand.app()))
@@ -300,7 +299,7 @@ public final class Rehearsal {
                 "a fault never began, since no batch " + batch + " started" + where + ": " + fault.says());
     }
 
-    /** An edit that waits for a batch is made once to each app, when its own batch comes. */
+    /** An edit that is triggered by a batch is applied once to each app, when that app reaches the batch. */
     private Stream<FaultSpec> forEachApp(FaultSpec fault) {
         List<String> apps =
                 demands.stream().map(ExpectedRelease::key).distinct().toList();

@@ -13,21 +13,21 @@ import io.jenkins.plugins.greyrelease.step.RunNotifier;
 import java.util.Optional;
 
 /**
- * What all grey steps of one rehearsal share.
+ * The state that all plugin steps of one rehearsal share.
  *
  * @param fleet the simulated clusters
- * @param services stand-ins
- * @param tickets that of Jira
- * @param news who hears what happens: stand-ins
- * @param registries stand-ins
+ * @param services the fake external services
+ * @param tickets the fake Jira
+ * @param news sends notifications to fake receivers
+ * @param registries the fake registries
  * @param scheduler virtual time
  * @param ids seeded
  * @param releases the engine
- * @param gate who answers questions
- * @param voters who answers approvals; empty: the gate
- * @param recorder what is written down
- * @param journal where each cluster stands
- * @param invariants what must hold all the time
+ * @param gate answers {@code input} steps
+ * @param voters answers approvals; if empty, {@code gate} answers them
+ * @param recorder records the trace
+ * @param journal tracks the progress of each cluster
+ * @param invariants the conditions that must always hold
  */
 record RehearsalContext(
         Fleet fleet,

@@ -14,8 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a user's {@code rehearsal.yaml} says about the world that cannot be simulated:
- *
+ * A user's {@code rehearsal.yaml}, which describes the parts of the environment that cannot be simulated:
  * <pre>
  * answers:                     # the first that fits counts; what nothing fits is assumed
  *   - step: sh                 # optional: any step
@@ -29,12 +28,12 @@ import java.util.stream.Collectors;
  * previousResult: FAILURE
  * </pre>
  *
- * <p>Texts are what stands in the file, without quotes too: {@code 1.10}, {@code 0123}, {@code NO}.
+ * <p>Strings are taken literally, even without quotes: {@code 1.10}, {@code 0123}, {@code NO}.
  *
  * @param rules in order
  * @param environment variables that Jenkins would set
  * @param parameters values for build parameters
- * @param previous result of the build before
+ * @param previous the result of the previous build
  */
 public record RehearsalFile(
         List<AnswerRule> rules,
@@ -44,10 +43,10 @@ public record RehearsalFile(
         implements StepAnswers {
 
     /**
-     * Reads the file.
+     * Parses the file.
      *
-     * @param name of the file, for messages
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing everything that is wrong
+     * @param name the file name for error messages
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static RehearsalFile read(String yaml, String name) {
         Problems problems = new Problems();
@@ -90,7 +89,7 @@ public record RehearsalFile(
         return rules.stream().flatMap(rule -> rule.step().stream()).collect(Collectors.toSet());
     }
 
-    /** These options with what the file says; parameters given elsewhere win. */
+    /** Adds the file's settings to the options. Parameters that are already set take precedence. */
     public PipelineOptions applyTo(PipelineOptions options) {
         PipelineOptions all = options.answers(this)
                 .environment(environment)

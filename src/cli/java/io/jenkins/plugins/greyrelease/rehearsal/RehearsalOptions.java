@@ -11,21 +11,21 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What is to be rehearsed.
+ * The input of a rehearsal.
  *
- * @param name of the Jenkinsfile, for messages and the report
- * @param text of the Jenkinsfile
- * @param manifests a file or folder that is loaded into every cluster; empty: the apps that the Jenkinsfile names are
- *     made up
- * @param fleet empty: the clusters that the Jenkinsfile names are made up
- * @param faults as {@code --fault} has them
- * @param load on the apps, from when the pipeline begins
- * @param autoscale what a {@code grey autoscale} beside the pipeline scales
- * @param seed of all chance
- * @param gate who answers questions
- * @param voters who answers approvals; empty: the gate, in the place of as many people as are needed
- * @param whenPaused who says how to go on when a release is paused
- * @param surroundings of the pipeline, a new copy for each call, since a pipeline changes them
+ * @param name the name of the Jenkinsfile in messages and the report
+ * @param text the content of the Jenkinsfile
+ * @param manifests a file or directory that is loaded into every cluster; if empty, the apps that the Jenkinsfile names
+ *     are generated
+ * @param fleet if empty, the clusters that the Jenkinsfile names are generated
+ * @param faults in the syntax of {@code --fault}
+ * @param load the load on the apps, from the start of the pipeline
+ * @param autoscale the configuration of a {@code grey autoscale} process that runs alongside the pipeline
+ * @param seed the seed for all randomness
+ * @param gate answers {@code input} steps
+ * @param voters answers approvals; if empty, {@code gate} answers on behalf of as many approvers as are needed
+ * @param whenPaused decides how to continue when a release is paused
+ * @param surroundings supplies a new copy of the pipeline options on each call, because a pipeline modifies them
  * @param replay the command that repeats this rehearsal
  */
 public record RehearsalOptions(
@@ -47,7 +47,7 @@ public record RehearsalOptions(
         faults = List.copyOf(faults);
     }
 
-    /** A Jenkinsfile alone, everything approved, seed 1. */
+    /** Default options for a Jenkinsfile: every approval is granted and the seed is 1. */
     public static RehearsalOptions of(String name, String text) {
         return new RehearsalOptions(
                 name,

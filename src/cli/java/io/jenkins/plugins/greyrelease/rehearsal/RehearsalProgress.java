@@ -4,17 +4,20 @@ import io.jenkins.plugins.greyrelease.picture.Mark;
 import io.jenkins.plugins.greyrelease.picture.PodSample;
 import java.time.Duration;
 
-/** Sees a rehearsal go by, on the simulation's thread. Times are virtual, since the pipeline's start. */
+/**
+ * Receives the progress of a rehearsal on the simulation thread. Times are virtual and relative to the start of the
+ * pipeline.
+ */
 public interface RehearsalProgress {
-    /** Looks at nothing. */
+    /** Ignores all events. */
     RehearsalProgress NONE = new RehearsalProgress() {};
 
-    /** A line of the pipeline's log. */
+    /** Called for each line of the pipeline's log. */
     default void log(Duration at, String line) {}
 
-    /** An app's pods changed. */
+    /** Called when an app's pod counts change. */
     default void pods(PodSample sample) {}
 
-    /** Something worth a mark happened. */
+    /** Called for each event that is marked in the charts. */
     default void mark(Mark mark) {}
 }

@@ -5,22 +5,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of a rehearsal.
+ * The result of a rehearsal.
  *
- * @param trace everything that happened
- * @param remarks what was made up or left out
+ * @param trace the record of all events
+ * @param remarks notes on objects that were generated or skipped
  */
 public record RehearsalResult(Trace trace, List<String> remarks) {
     public RehearsalResult {
         remarks = List.copyOf(remarks);
     }
 
-    /** Why a step refused what it was asked for, if nothing was changed anywhere; empty otherwise. */
+    /** The reason why a step rejected its input, if no cluster was changed; otherwise empty. */
     public Optional<String> refused() {
         return failure().filter(why -> trace.refused());
     }
 
-    /** Why the pipeline did not succeed, with its place; empty if it did. */
+    /** The reason why the pipeline failed, with its source position; empty on success. */
     public Optional<String> failure() {
         return Optional.of(trace.failure()).filter(why -> !why.isEmpty());
     }

@@ -16,9 +16,10 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * Follows the releases of a rehearsal: when each cluster began, rolled back and ended, and whether one is paused.
+ * Tracks the releases of a rehearsal: when each cluster started, rolled back and ended, and whether a release is
+ * paused.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Use it only on the simulation thread.
  */
 final class ReleaseJournal {
     private final RunRecorder recorder;
@@ -30,33 +31,33 @@ final class ReleaseJournal {
         this.recorder = recorder;
     }
 
-    /** Who hears of the start of a batch in a cluster; replaces an earlier one. */
+    /** Sets the listener for the start of a batch in a cluster, replacing any earlier listener. */
     void onBatch(BatchListener listener) {
         onBatch = listener;
     }
 
-    /** Hears of the start of a batch of an app, {@code namespace/name}. */
+    /** Notified when a batch starts. The app is given as {@code namespace/name}. */
     interface BatchListener {
         void started(String cluster, String app, int batch);
     }
 
-    /** Called when a release is paused until a person says how to go on; replaces an earlier listener. */
+    /** Sets the listener for a pause that needs a user's decision, replacing any earlier listener. */
     void onStandstill(BiConsumer<Entry, String> listener) {
         onStandstill = listener;
     }
 
-    /** The releases that are under way. */
+    /** The releases in progress. */
     List<Entry> running() {
         return List.copyOf(running);
     }
 
-    /** One release's times; give it the release's events and, at the end, its result. */
+    /** Tracks one release. The caller must pass it the release's events and, at the end, the result. */
     final class Entry {
         private final ReleaseSpec spec;
         private final Release release;
         private final Map<String, String> had = new TreeMap<>();
         private final ClusterTimes times;
-        /** Clusters that are paused; empty text: the whole release is. */
+        /** The paused clusters. An empty string means that the whole release is paused. */
         private final Set<String> standing = new TreeSet<>();
 
         private int stoodStill;
@@ -85,7 +86,7 @@ final class ReleaseJournal {
                     times.names(event)
                             .forEach(name -> onBatch.started(name, spec.namespace() + "/" + spec.app(), event.batch()));
                 default -> {
-                    // nobody waits for the other kinds
+                    // Other events do not affect the journal.
                 }
             }
         }
@@ -102,7 +103,7 @@ final class ReleaseJournal {
             return release;
         }
 
-        /** How often a person was needed by now. */
+        /** The number of pauses so far that needed a user's decision. */
         int stoodStill() {
             return stoodStill;
         }
@@ -112,13 +113,13 @@ final class ReleaseJournal {
             return !standing.isEmpty();
         }
 
-        /** The release has ended, or this process let go of it. */
+        /** Called when the release has ended, or this process has detached from it. */
         void ended(ReleaseResult result) {
             running.remove(this);
             result.clusters().forEach(each -> recorder.trace().outcome(outcome(each, result)));
         }
 
-        /** Each cluster may have the image from a registry of its own. */
+        /** The images that a cluster ended with. Each cluster may pull the image from its own registry. */
         private String got(ReleaseResult.ClusterResult each, ReleaseResult result) {
             return each.ended() == ReleaseResult.Ended.NEW
                     ? watch(each.cluster()).map(AppWatch::images).orElse(result.image())
@@ -142,12 +143,12 @@ final class ReleaseJournal {
         return entry;
     }
 
-    /** Whether a release waits for a person or for a cluster that is away. */
+    /** Whether any release is waiting for a user or for an unreachable cluster. */
     boolean standsStill() {
         return running.stream().anyMatch(Entry::standsStill);
     }
 
-    /** Lets go of every release: what is open stays open. */
+    /** Detaches from every release. Unfinished releases stay open. */
     void letGo() {
         running().forEach(entry -> entry.release().detach());
     }

@@ -29,9 +29,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Writes down what a pipeline and its releases do, from the moment it is made on.
+ * Records the activity of a pipeline and its releases, starting when the recorder is created.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Use it only on the simulation thread.
  */
 final class RunRecorder implements PipelineListener {
     private final Scheduler time;
@@ -62,18 +62,18 @@ final class RunRecorder implements PipelineListener {
         return time.elapsed().minus(origin);
     }
 
-    /** When anything was last written down. */
+    /** The time of the last recorded change. */
     Duration lastChange() {
         return lastChange;
     }
 
-    /** Watches an app's pods and the budgets over them. */
+    /** Watches an app's pods and the disruption budgets that cover them. */
     void watch(AppWatch watch, ApiServer server) {
         watches.add(watch);
         budgets.add(new BudgetWatch(server, watch.first(), watch.title(), this::at));
     }
 
-    /** Takes down when budgets would have held up a drain; once, at the end. */
+    /** Records the periods in which budgets would have blocked a drain. Call it once, at the end. */
     void budgets() {
         budgets.forEach(watch -> watch.budgets().forEach(trace::budget));
     }
@@ -86,7 +86,7 @@ final class RunRecorder implements PipelineListener {
                 .findFirst();
     }
 
-    /** Takes the pods' numbers; cheap if nothing changed. */
+    /** Samples the pod counts. This is cheap if nothing has changed. */
     void sample() {
         Duration now = at();
         for (AppWatch watch : watches) {
@@ -102,12 +102,12 @@ final class RunRecorder implements PipelineListener {
         mark(new Mark(at(), cluster, kind, text));
     }
 
-    /** A fault begins or ends; the cluster is empty for one of the whole fleet. */
+    /** Records the start or end of a fault. The cluster is empty for a fleet-wide fault. */
     void fault(String cluster, FaultSpec fault, boolean begins) {
         mark(cluster.isEmpty() ? null : cluster, Mark.Kind.FAULT, fault.says() + (begins ? "" : ": over"));
     }
 
-    /** Takes down which invariants did not hold; once, at the end. */
+    /** Records the violated invariants. Call it once, at the end. */
     void violations(Violations violations) {
         violations
                 .found()
@@ -115,7 +115,7 @@ final class RunRecorder implements PipelineListener {
                         new RecordedViolation(each.at().minus(origin), each.cluster(), each.invariant(), each.what())));
     }
 
-    /** The record of an approval, whenever it changes. */
+    /** Called whenever the record of an approval changes. */
     void approval(Approval approval) {
         trace.approval(approval);
     }
@@ -124,7 +124,7 @@ final class RunRecorder implements PipelineListener {
         trace.check(check);
     }
 
-    /** An event of a release, if it is worth a mark. */
+    /** Records an event of a release, if it is of a kind that the charts mark. */
     void event(ReleaseEvent event) {
         lastChange = at();
         Duration when = Duration.between(start, event.at());

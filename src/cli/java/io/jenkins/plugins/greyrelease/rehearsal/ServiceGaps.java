@@ -20,10 +20,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * How long each app had no pod that serves in any cluster. Looks once a second, at the pods themselves: a cluster that
- * is cut off still serves, and a node that has stopped does not, whatever its API server says.
+ * Measures how long each app had no serving pod in any cluster. It polls the real state of the pods once a second,
+ * regardless of what the API server reports: a partitioned cluster still serves, and a stopped node does not.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Use it only on the simulation thread.
  */
 final class ServiceGaps {
     private static final Duration EVERY = Duration.ofSeconds(1);
@@ -40,7 +40,7 @@ final class ServiceGaps {
         this.time = time;
     }
 
-    /** Begins with the apps that serve now. */
+    /** Starts measuring the apps that are currently serving. */
     void start() {
         serving().forEach(app -> gaps.put(app, Duration.ZERO));
         time.after(EVERY, this::look);
@@ -55,7 +55,10 @@ final class ServiceGaps {
         time.after(EVERY, this::look);
     }
 
-    /** Ends it; a line for each app that was away, the longest first, and one for all others. */
+    /**
+     * Stops measuring. Returns one line for each app that had an outage, longest first, and one line for all other
+     * apps.
+     */
     List<String> end() {
         over = true;
         List<String> lines = new ArrayList<>();

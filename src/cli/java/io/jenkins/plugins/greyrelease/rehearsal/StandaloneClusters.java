@@ -25,9 +25,9 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * Simulated clusters by themselves, with no pipeline: everything up and running, and faults at their times.
+ * Simulated clusters without a pipeline. All apps are running, and faults can be scheduled.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Use it only on the simulation thread.
  */
 public final class StandaloneClusters {
     private final VirtualTime time;
@@ -37,12 +37,12 @@ public final class StandaloneClusters {
     private final ClusterSetup setup;
 
     /**
-     * Builds the clusters and lets virtual time pass until all is up.
+     * Builds the clusters and advances virtual time until all apps are running.
      *
-     * @param manifests what is in each cluster
-     * @param apps made up beside it, each {@code namespace/name}: ten pods, a Service and a disruption budget
-     * @param seed of all chance
-     * @throws io.jenkins.plugins.greyrelease.manifest.ManifestException if a cluster refuses an object
+     * @param manifests the objects for each cluster
+     * @param apps apps to generate, each as {@code namespace/name}, with ten pods, a Service and a disruption budget
+     * @param seed the seed for all randomness
+     * @throws io.jenkins.plugins.greyrelease.manifest.ManifestException if a cluster rejects an object
      */
     public StandaloneClusters(FleetSpec fleet, Manifests manifests, List<String> apps, VirtualTime time, long seed) {
         this(
@@ -61,8 +61,8 @@ public final class StandaloneClusters {
     /**
      * Builds the clusters as the rehearsal of a Jenkinsfile does.
      *
-     * @param manifests empty: the apps that the Jenkinsfile names are generated
-     * @param found what the Jenkinsfile needs
+     * @param manifests if empty, the apps that the Jenkinsfile names are generated
+     * @param found the requirements of the Jenkinsfile
      */
     public StandaloneClusters(
             FleetSpec fleet, Optional<Manifests> manifests, Discovery.Found found, VirtualTime time, long seed) {
@@ -78,24 +78,22 @@ public final class StandaloneClusters {
         return StandaloneServices.create(spec, fleet(), found, time, new SeededIds(new SplittableRandom(seed)));
     }
 
-    /** The clusters. */
     public SimulatedFleet fleet() {
         return setup.fleet();
     }
 
-    /** What was made up or left out, for people. */
+    /** Human-readable notes on objects that were generated or skipped. */
     public List<String> remarks() {
         return setup.remarks();
     }
 
     /**
-     * Lets faults happen, their times counted from now.
+     * Schedules faults, with their times relative to the current time.
      *
-     * @param texts as {@code --fault} names them
-     * @param newImages the images that {@code broken-image} and {@code slow-start} speak of; {@code *} stands for
-     *     anything
-     * @param told hears of each beginning and end
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException naming all that cannot be
+     * @param texts the faults in the syntax of {@code --fault}
+     * @param newImages the images that {@code broken-image} and {@code slow-start} apply to; {@code *} is a wildcard
+     * @param told receives a message when a fault starts or ends
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all invalid faults
      */
     public void start(List<String> texts, List<String> newImages, Consumer<String> told) {
         List<String> names =

@@ -19,7 +19,7 @@ import java.util.Set;
 final class StandaloneServices {
     private StandaloneServices() {}
 
-    /** Creates one for each that the fleet configures, and lets the clusters run image builds. */
+    /** Creates each registry and service that the fleet configures, and enables image builds in the clusters. */
     static List<HttpSite> create(
             FleetSpec fleet, SimulatedFleet clusters, Discovery.Found found, Scheduler time, Ids ids) {
         SimulatedRegistries registries = new SimulatedRegistries(fleet.registries(), time, ids);

@@ -13,13 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * People who vote in a rehearsal, by the rules that hold in Jenkins.
+ * The users who vote in a rehearsal, under the same rules as in Jenkins.
  *
- * @param startedBy who started the run; empty: nobody who votes
- * @param voters in the order they were given
+ * @param startedBy the user who started the run; empty if that is none of the voters
+ * @param voters in the order in which they were specified
  */
 public record Voters(Optional<String> startedBy, List<Voter> voters) implements ApproverDirectory {
-    /** What {@link #of} takes, for messages. */
+    /** Describes the syntax that {@link #of} accepts, for error messages. */
     public static final String ALLOWED =
             "NAME[/GROUP]…[#ticket][@AFTER][=no[:REASON]], such as alice, bob/ops@10m, carol/ops=no:wrong day or"
                     + " dave/ops#ticket, who moves the change ticket";
@@ -33,11 +33,11 @@ public record Voters(Optional<String> startedBy, List<Voter> voters) implements 
     }
 
     /**
-     * A person.
+     * One voter.
      *
-     * @param after the question was asked
+     * @param after the delay between the approval request and the vote
      * @param comment may be empty
-     * @param byTicket whether it is given by moving the change ticket that the approval names
+     * @param byTicket whether the vote is cast by transitioning the approval's change ticket
      */
     public record Voter(
             String name, List<String> groups, Duration after, boolean yes, String comment, boolean byTicket) {
@@ -47,9 +47,9 @@ public record Voters(Optional<String> startedBy, List<Voter> voters) implements 
     }
 
     /**
-     * Reads them; who is given no time votes a minute after the one before.
+     * Parses voters. A voter without a time votes one minute after the previous voter.
      *
-     * @throws IllegalArgumentException for what is no voter, with what is allowed
+     * @throws IllegalArgumentException if a voter is malformed; the message shows the allowed syntax
      */
     public static Voters of(Optional<String> startedBy, List<String> given) {
         List<Voter> voters = new ArrayList<>();

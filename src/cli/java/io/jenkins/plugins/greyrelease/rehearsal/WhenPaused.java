@@ -3,22 +3,20 @@ package io.jenkins.plugins.greyrelease.rehearsal;
 import io.jenkins.plugins.greyrelease.release.Release;
 import java.util.Optional;
 
-/** Who says how to go on when a release is paused in a rehearsal. */
+/** Decides how to continue when a release is paused in a rehearsal. */
 @FunctionalInterface
 public interface WhenPaused {
-    /** Nobody: it stays where it is, and the run ends open. */
+    /** Leaves the release paused, so that the run ends with the release open. */
     WhenPaused STOP = (why, times) -> Optional.empty();
-    /** Somebody resumes it, once. */
+    /** Resumes the release after its first pause only. */
     WhenPaused RESUME = (why, times) -> times == 1 ? Optional.of(Release.Command.RESUME) : Optional.empty();
-    /** Somebody rolls the release back. */
+    /** Rolls the release back. */
     WhenPaused ROLLBACK = (why, times) -> Optional.of(Release.Command.ROLL_BACK_NOW);
 
     /**
-     * Says what to do.
-     *
-     * @param why why it is paused, in words
-     * @param times how often this release has stood still by now, from 1
-     * @return empty: nothing
+     * @param why the human-readable reason for the pause
+     * @param times how often this release has been paused, including this time
+     * @return the command to send, or empty to do nothing
      */
     Optional<Release.Command> decide(String why, int times);
 }

@@ -49,7 +49,7 @@ public final class WriteLog {
         line.set("before", withoutSecrets(change.before()));
         line.set("after", withoutSecrets(change.after()));
         try {
-            // Not buffered: a simulation ends by a signal, and other programs read the file while it runs.
+            // Unbuffered, because a signal ends the simulation and other programs read the file while it runs.
             Files.writeString(file, line + "\n", StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot append to " + file, e);
@@ -60,7 +60,7 @@ public final class WriteLog {
         JsonNode tree = JSON.convertValue(object, JsonNode.class);
         if (object instanceof Secret && tree instanceof ObjectNode secret) {
             secret.remove(List.of("data", "stringData"));
-            // kubectl apply copies the data into an annotation
+            // kubectl apply copies the data into an annotation.
             secret.withObjectProperty("metadata").remove("annotations");
         }
         return tree;

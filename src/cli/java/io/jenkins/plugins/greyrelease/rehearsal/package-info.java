@@ -1,2 +1,4 @@
-/** A pipeline carried out against simulated clusters in virtual time: what comes in, the run, what is written down. */
+/**
+ * Runs a pipeline against simulated clusters in virtual time. Contains the options, the run itself and its recording.
+ */
 package io.jenkins.plugins.greyrelease.rehearsal;

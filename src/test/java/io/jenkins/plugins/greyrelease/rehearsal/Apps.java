@@ -5,11 +5,11 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import java.util.Map;
 
-/** Apps that tests of autoscalers begin with. */
+/** Fixture apps for the autoscaler tests. */
 public final class Apps {
     private Apps() {}
 
-    /** {@code shop/cart}, whose pods each request this much CPU. */
+    /** The Deployment {@code shop/cart}, with the given CPU request per pod. */
     public static Deployment cart(int replicas, String cpu) {
         return new DeploymentBuilder()
                 .withNewMetadata()

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a rehearsal does around the engine; nothing here gets as far as a release. */
+/** Tests the parts of a rehearsal around the release engine. No test completes a release. */
 class RehearsalTest {
     private static final EngineFactory NO_RELEASES = (fleet, registries, scheduler, ids) -> (spec, hooks, ifBusy) -> {
         throw new IllegalStateException("this test has no engine");

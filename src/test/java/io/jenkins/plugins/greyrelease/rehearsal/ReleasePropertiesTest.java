@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A story is a world of its own, on one thread; two can be told at the same time. */
+/** Each scenario is an isolated, single-threaded simulation, so scenarios can run concurrently. */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(Integer.MAX_VALUE)
 class ReleasePropertiesTest {
@@ -21,17 +21,18 @@ class ReleasePropertiesTest {
     static LongStream seeds() {
         LongStream drawn = LongStream.range(0, Long.getLong("grey.stories", 600))
                 .map(story -> Long.getLong("grey.firstStory", 0) + story);
-        // 4276: a cluster is scaled up after its end. 11433: the next process meets a refusal, and one error in the
-        // only cluster that has the release. 17243, 19521: that cluster does not answer the next process.
+        // Regression seeds. 4276: a cluster is scaled up after its release has ended. 11433: the next process gets a
+        // rejection, and one error in the only cluster that has the release. 17243 and 19521: that cluster is
+        // unreachable for the next process.
         return LongStream.concat(drawn, LongStream.of(4276, 11433, 17243, 19521))
                 .distinct();
     }
 
     /**
-     * Each is a release under trouble, with every invariant held against every change of every cluster. {@code grey
-     * rehearse --seed N} shows one again, with a report.
+     * Each seed generates a release with faults, and every invariant is checked against every change in every cluster.
+     * {@code grey rehearse --seed N} replays a seed and writes a report.
      *
-     * <p>More with {@code -Dgrey.stories=10000 -Dgrey.firstStory=600}.
+     * <p>To run more seeds, use {@code -Dgrey.stories=10000 -Dgrey.firstStory=600}.
      */
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")

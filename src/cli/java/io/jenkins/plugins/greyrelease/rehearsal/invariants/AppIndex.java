@@ -15,16 +15,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The watched apps of one cluster by namespace, name and label: a change is shown to those whom it may concern. */
+/**
+ * Indexes the watched apps of one cluster by namespace, name and label, so that a change is dispatched only to the apps
+ * that it may affect.
+ */
 final class AppIndex {
-    /** Only looked up in. */
+    /** Never iterated, so the hash order cannot affect results. */
     private final Map<String, Namespace> namespaces = new HashMap<>();
 
     private static final class Namespace {
         private final Map<String, List<AppView>> byName = new HashMap<>();
-        /** By the few labels that find an app here, then by their values. */
+        /** Keyed by the few label keys that identify an app in this namespace, then by label value. */
         private final Map<String, Map<String, List<AppView>>> byLabel = new TreeMap<>();
-        /** Apps whose selector names no label's value. */
+        /** Apps whose selector has no {@code matchLabels}. */
         private final List<AppView> others = new ArrayList<>();
 
         void named(String name, Set<AppView> touched) {
@@ -56,13 +59,13 @@ final class AppIndex {
         return index.computeIfAbsent(key, first -> new ArrayList<>());
     }
 
-    /** Each once, in an order that depends on the change and the order of {@link #add} alone. */
+    /** Returns each affected app once. The order depends only on the change and on the order of {@link #add} calls. */
     Set<AppView> touchedBy(StoredChange<?> change) {
         Set<AppView> touched = new LinkedHashSet<>();
         if (change.before() != null) {
             collect(change.before(), touched);
         }
-        // a write of the status changes no labels
+        // A status write does not change labels.
         if (change.after() != null && !change.verb().equals("status")) {
             collect(change.after(), touched);
         }

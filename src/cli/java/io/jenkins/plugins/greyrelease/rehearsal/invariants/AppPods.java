@@ -25,10 +25,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which of an app's pods are available and serving, by ReplicaSet.
+ * Counts an app's available and serving pods by ReplicaSet.
  *
- * <p>Pods that were lost without anybody's scaling in the last seconds can be counted in: nobody can have known of that
- * when the write that is being judged was decided.
+ * <p>The count can include pods that were lost in the last few seconds for a reason other than scaling. A release
+ * cannot have known about those losses when it decided on the write that is being checked.
  */
 final class AppPods {
     private static final Duration GRACE = Duration.ofSeconds(5);
@@ -67,7 +67,10 @@ final class AppPods {
         return counts;
     }
 
-    /** As {@link #available}, with those that were lost without anybody's scaling in the last seconds. */
+    /**
+     * Like {@link #available}, but includes pods that were lost in the last few seconds for a reason other than
+     * scaling.
+     */
     Map<String, Integer> availableOrJustLost() {
         Map<String, Integer> counts = available();
         while (!lost.isEmpty() && lost.peekFirst().at().plus(GRACE).compareTo(time.elapsed()) < 0) {
@@ -84,7 +87,8 @@ final class AppPods {
         Pod after = (Pod) change.after();
         boolean going = after == null || after.getMetadata().getDeletionTimestamp() != null;
         boolean scaledAway = going && SCALERS.contains(change.who());
-        // an isolated pod: who releases cannot know of it at once, though it was us
+        // An isolated pod counts as lost even if this tool isolated it, because the release cannot see that
+        // immediately.
         boolean isolated = !going
                 && Selector.matches(selector, before.getMetadata().getLabels())
                 && !Selector.matches(selector, after.getMetadata().getLabels());
@@ -93,7 +97,10 @@ final class AppPods {
         }
     }
 
-    /** Names of the pods that every Service of theirs routes to; null if no Service selects them. */
+    /**
+     * The names of the pods that are ready endpoints of every Service that selects the app; null if there is no such
+     * Service.
+     */
     private Set<String> serving() {
         Set<String> all = null;
         for (Service service : api.list(Kind.SERVICE, app.namespace(), null)) {

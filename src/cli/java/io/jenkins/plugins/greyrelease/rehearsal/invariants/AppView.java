@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** One app in one simulated cluster as the invariants see it: live, with what it was before the release. */
+/** The invariants' view of one app in one simulated cluster: its current state and its state before the release. */
 final class AppView {
     private final SimulatedApi api;
     private WatchedApp app;
@@ -33,7 +33,7 @@ final class AppView {
     private boolean editedByOthers;
     private boolean deletedByOthers;
     private boolean changedByUs;
-    /** Of the change that was seen last. */
+    /** Whether a release made the most recent change. */
     private boolean byUs;
 
     AppView(SimulatedApi api, WatchedApp app, Scheduler time) {
@@ -52,7 +52,7 @@ final class AppView {
         return api.cluster();
     }
 
-    /** From now on this was agreed. */
+    /** Sets the limits that apply from this point on. */
     void agreed(WatchedApp now) {
         app = now;
         pods.agreed(now);
@@ -79,32 +79,34 @@ final class AppView {
         return pods;
     }
 
-    /** Pods wanted: as at first, then as the release took it over from somebody who scaled. */
+    /** The desired number of pods: the initial count, until the release adopts a count that another client has set. */
     int desired() {
         return desired;
     }
 
-    /** Whether somebody else changed template, pause or autoscaler since the release began. */
+    /** Whether another client has changed the template, the paused flag or the autoscaler since the release started. */
     boolean editedByOthers() {
         return editedByOthers;
     }
 
-    /** Whether a release ever changed anything of the app: what was refused is not to blame for what it found. */
+    /**
+     * Whether a release has ever changed the app. A rejected release is not responsible for the state that it found.
+     */
     boolean changedByUs() {
         return changedByUs;
     }
 
-    /** Whether somebody else deleted the stable Deployment. */
+    /** Whether another client has deleted the stable Deployment. */
     boolean deletedByOthers() {
         return deletedByOthers;
     }
 
-    /** Whether somebody else scaled since the release last said what it takes as desired. */
+    /** Whether another client has scaled the app since the release last recorded the desired count. */
     boolean scaledByOthers() {
         return scaledByOthers;
     }
 
-    /** Whether no disruption budget of the namespace says how many pods may go. */
+    /** Whether the namespace has no disruption budget. */
     boolean unbudgeted() {
         return api.list(Kind.PDB, app.namespace(), null).isEmpty();
     }
@@ -113,30 +115,30 @@ final class AppView {
         return Optional.ofNullable(deployments.get(app.name()));
     }
 
-    /** Deployments that carry a release's canary label and this app's pods. */
+    /** The Deployments that have a release's canary label and run this app's pods. */
     List<Deployment> canaries() {
         return deployments().stream()
                 .filter(each -> "canary".equals(label(each, ReleaseLabels.TRACK)))
                 .toList();
     }
 
-    /** By name. */
+    /** The app's Deployments, sorted by name. */
     List<Deployment> deployments() {
         return List.copyOf(deployments.values());
     }
 
-    /** By name, those that make the app's pods. */
+    /** The ReplicaSets of the app's pods, sorted by name. */
     List<ReplicaSet> replicaSets() {
         return List.copyOf(replicaSets.values());
     }
 
-    /** A label and its value that all pods of the app have; empty if its selector names none. */
+    /** A label that all pods of the app have; empty if the selector has no {@code matchLabels}. */
     Optional<Map.Entry<String, String>> label() {
         Map<String, String> labels = first.getSpec().getSelector().getMatchLabels();
         return labels == null || labels.isEmpty() ? Optional.empty() : Optional.of(new TreeMap<>(labels).firstEntry());
     }
 
-    /** Takes a change in, whether it matters or not; before anything is asked about it. */
+    /** Applies a change to the view, whether or not it affects the app. Call it before any query about that change. */
     void see(StoredChange<?> change) {
         byUs = isByUs(change);
         boolean there = change.after() != null;
@@ -161,7 +163,7 @@ final class AppView {
                 .findFirst();
     }
 
-    /** Whether the change can matter to this app. */
+    /** Whether the change can affect this app. */
     boolean concerns(StoredChange<?> change) {
         HasMetadata object = change.object();
         if (!app.namespace().equals(object.getMetadata().getNamespace())) {
@@ -181,7 +183,7 @@ final class AppView {
                 && hpa.getSpec().getScaleTargetRef().getName().equals(app.name());
     }
 
-    /** Remembers what later checks need; called after the checks of this change. */
+    /** Records the state that later checks need. Called after the checks of this change. */
     void took(StoredChange<?> change) {
         pods.took(change, byUs);
         changedByUs |= byUs;
@@ -223,7 +225,10 @@ final class AppView {
         }
     }
 
-    /** Whether stable is whole and the canary is extra: then others say with its replicas how many are wanted. */
+    /**
+     * Whether stable keeps its full size and the canary is additional. Other clients then set the desired count through
+     * the replicas of stable.
+     */
     static boolean isExtra(Deployment stable) {
         return "surge".equals(label(stable, ReleaseLabels.CAPACITY)) && label(stable, ReleaseLabels.STEP) == null;
     }
@@ -237,8 +242,8 @@ final class AppView {
     }
 
     /**
-     * Whether a release made the change that was {@linkplain #see seen} last, and not a controller or a person. What
-     * moves an app to another cluster counts as a person: there it is the pods of both clusters that matter.
+     * Whether a release, as opposed to a controller or a user, made the change that was {@linkplain #see seen} last. A
+     * failover counts as a user, because its capacity depends on the pods of both clusters.
      */
     boolean byUs() {
         return byUs;
@@ -256,7 +261,7 @@ final class AppView {
         return labels == null ? null : labels.get(name);
     }
 
-    /** A template without the hash that a controller adds. */
+    /** Returns the template without the {@code pod-template-hash} label that the controller adds. */
     static PodTemplateSpec plain(PodTemplateSpec template) {
         Map<String, String> labels = template.getMetadata().getLabels();
         return labels == null || !labels.containsKey("pod-template-hash")

@@ -7,14 +7,14 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
 
 /**
- * A release and an autoscaler do not fight. While the HPA works, no write of ours makes the canary so large that it and
- * stable together want more pods than {@code maxReplicas}, and none takes pods from stable, which the HPA would give
- * back.
+ * Checks that a release does not conflict with an active HPA. No write of a release may grow the canary so that canary
+ * and stable together exceed {@code maxReplicas}. No write may scale stable down, because the HPA would scale it up
+ * again.
  *
- * <p>Example: at most 9, stable 6 and canary 3; a canary of 4 is a violation, and so is a stable of 5.
+ * <p>Example: with a maximum of 9, stable at 6 and canary at 3, a canary of 4 is a violation, and so is a stable of 5.
  *
- * <p>Does not check: a frozen HPA (its bounds are the release's affair then); KEDA beyond the HPA it makes; that
- * capacity follows the load, which is the HPA's own work; taking a canary back to what the owner wants.
+ * <p>Does not check: a frozen HPA, whose bounds the release then enforces; KEDA, apart from the HPA that it creates;
+ * that capacity follows the load, which is the HPA's job; scaling a canary back down to the owner's desired count.
  */
 final class AutoscalerInvariant implements Invariant {
 

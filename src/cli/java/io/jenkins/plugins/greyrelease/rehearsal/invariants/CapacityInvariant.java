@@ -15,17 +15,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * No write of ours lowers the available and serving pods of stable and canary together below desired - maxUnavailable.
+ * Checks that no write of a release lowers the available and serving pods of stable and canary together below desired -
+ * maxUnavailable.
  *
- * <p>Judged at the write, not when the controllers follow: each Deployment keeps at most {@code spec.replicas} of its
- * available pods. Example: 10 desired, maxUnavailable 0, stable 10 and canary 1 available; stable to 9 leaves 9 + 1 =
- * 10 and is right, stable to 8 leaves 9 and is a violation.
+ * <p>The check runs at the time of the write, before the controllers react, and assumes that each Deployment keeps at
+ * most {@code spec.replicas} of its available pods. Example: 10 pods are desired, maxUnavailable is 0, and 10 stable
+ * pods and 1 canary pod are available. Scaling stable to 9 leaves 9 + 1 = 10 and is allowed. Scaling it to 8 leaves 9
+ * and is a violation.
  *
- * <p>Evictions are judged as they come: see {@link #took}.
+ * <p>Evictions are checked individually; see {@link #took}.
  *
- * <p>Does not check: that capacity that others took (a lost node, somebody's scaling) is restored; the native roll, in
- * which the deployment controller keeps maxUnavailable itself; pods lost in the last 5 seconds; that desired is what
- * the owner wants, except that it may change only after somebody else scaled.
+ * <p>Does not check: that capacity lost to other causes, such as a failed node or another client's scaling, is
+ * restored; the native rolling update, in which the Deployment controller enforces maxUnavailable; pods lost in the
+ * last 5 seconds; that the desired count is correct, except that it may change only after another client has scaled.
  */
 final class CapacityInvariant implements Invariant {
 
@@ -52,8 +54,9 @@ final class CapacityInvariant implements Invariant {
     }
 
     /**
-     * We take pods only for the drain of a node, and those that are ready only with a claim on the Deployment: never
-     * below what a release under way must keep, otherwise never more than the usual half.
+     * Checks an eviction, which this tool performs only to drain a node. Evicting a ready pod requires a claim on the
+     * Deployment. It must not go below the minimum of a release in progress, or otherwise below the default of half the
+     * pods.
      */
     private void took(AppView app, Pod pod, Report violations) {
         if (!PodQueries.isReady(pod)) {
@@ -103,7 +106,7 @@ final class CapacityInvariant implements Invariant {
         }
     }
 
-    /** Fewer replicas, or a delete that takes what the object owns with it. */
+    /** Whether the change reduces replicas, or is a cascading delete. */
     private static boolean lowers(StoredChange<?> change) {
         if (!(change.before() instanceof Deployment) && !(change.before() instanceof ReplicaSet)) {
             return false;
@@ -126,9 +129,9 @@ final class CapacityInvariant implements Invariant {
     }
 
     /**
-     * How many of the available pods the controllers will keep.
+     * The number of available pods that the controllers will keep.
      *
-     * @param instead takes the place of the object with its UID; null for none
+     * @param instead replaces the live object with the same UID; may be null
      */
     private static int keeps(AppView app, Map<String, Integer> available, HasMetadata instead) {
         Map<String, Integer> limits = new TreeMap<>();

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
- * Applies a user's edit of an object that a release has changed to the user's own version of that object. This is a
- * three-way merge. It knows nothing about how a release changes routes.
+ * A three-way merge that applies a user's edit of an object that a release has changed to the user's own version of
+ * that object. It does not depend on how a release changes routes.
  */
 final class EditMerge {
     private static final Set<String> RULE_LISTS = Set.of("rules", "http");
@@ -79,8 +79,9 @@ final class EditMerge {
     }
 
     /**
-     * A user who keeps the number of backends in a divided rule edits the same backends in the original. If the edit
-     * changes a weight, the stored weights apply, and the divided backends share those of their replacements.
+     * Merges the backends of a rule that a release has split. If the user keeps the number of backends, the edit
+     * applies to the same backends in the original. If the edit changes a weight, the stored weights apply, and the
+     * backends that were split share the weights of their replacements.
      */
     private static JsonNode backends(JsonNode original, JsonNode before, JsonNode after) {
         if (before.size() != after.size()) {

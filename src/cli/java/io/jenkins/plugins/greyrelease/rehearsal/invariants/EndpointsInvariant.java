@@ -24,7 +24,7 @@ final class EndpointsInvariant implements TrafficInvariant {
     private static final String HASH = "pod-template-hash";
     private static final Set<String> SCALERS = Set.of("replicaset-controller", GarbageCollector.WHO);
 
-    /** When a pod last stopped serving, or a Deployment was last changed, without the release's doing. */
+    /** The last time that something other than a release stopped a pod from serving or changed a Deployment. */
     private Duration disturbedAt;
 
     @Override

@@ -16,11 +16,12 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * A cluster that has ended is on one template, in the Deployment it began with (name and UID), and nothing is left
- * behind: no canary, no label of ours, no parked or ownerless ReplicaSet, no frozen autoscaler, no lease held.
+ * Checks that a finished cluster runs one template in its original Deployment (same name and UID), with nothing left
+ * behind: no canary, no release label, no parked or ownerless ReplicaSet, no frozen autoscaler and no held Lease.
  *
- * <p>Does not check: that the template is the approved or the old one (the release's result says which); that all pods
- * are available (a fault may go on); the record's ConfigMap, which stays; what somebody else changed or deleted.
+ * <p>Does not check: whether the template is the approved or the old one, which the release's result reports; that all
+ * pods are available, because a fault may still be active; the record's ConfigMap, which is kept; objects that another
+ * client changed or deleted.
  */
 final class EndsInvariant implements Invariant {
     private static final String PREFIX = ReleaseLabels.MANAGER + "/";
@@ -138,7 +139,7 @@ final class EndsInvariant implements Invariant {
                 : new TreeSet<>(labels.keySet())
                         .stream()
                                 .filter(each -> each.startsWith(PREFIX))
-                                // a drain's claim outlives the release beside it; who drains takes it off
+                                // A drain's claim outlives a concurrent release. The drain removes it.
                                 .filter(each ->
                                         !each.equals(ReleaseLabels.DRAINED) && !each.equals(ReleaseLabels.DRAINED_BY))
                                 .toList();

@@ -12,14 +12,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The canary never wants more pods than the approved batches allow; batch 1 is allowed by the start.
+ * Checks that the canary never has more replicas than the approved batches allow. Starting the release approves batch
+ * 1.
  *
- * <p>Example: batches 1, 4, 5 and only the first approved: a write that sets {@code grey-release/batch: 2} on the
- * canary is a violation, and so is one that sets {@code replicas: 2} beside {@code grey-release/allowed: 1}. Where no
- * pod is wanted, an approval in another cluster counts, and that pods run the version there already.
+ * <p>Example: with batches 1, 4, 5 and only the first approved, a write that sets {@code grey-release/batch: 2} on the
+ * canary is a violation. So is a write that sets {@code replicas: 2} with {@code grey-release/allowed: 1}. In a cluster
+ * with zero desired pods, it is enough that another cluster has an approval or already runs the version.
  *
- * <p>Does not check: that {@code allowed} is the plan's number for that batch (the plan's own tests do); pods that turn
- * unready after their approval; replicas that somebody else wrote.
+ * <p>Does not check: that {@code allowed} matches the plan for that batch, which the plan's tests cover; pods that
+ * become unready after their approval; replicas that another client wrote.
  */
 final class ExposureInvariant implements Invariant {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
@@ -27,7 +28,7 @@ final class ExposureInvariant implements Invariant {
     private final Map<String, Integer> permitted = new TreeMap<>();
     private final List<AppView> apps;
 
-    /** @param apps all that are watched, now and later */
+    /** @param apps the live list of all watched apps */
     ExposureInvariant(List<AppView> apps) {
         this.apps = apps;
     }
@@ -57,10 +58,7 @@ final class ExposureInvariant implements Invariant {
         }
     }
 
-    /**
-     * To go to the new version altogether, the last batch that ran must have been approved; a rollback needs no
-     * approval.
-     */
+    /** A promotion requires that the last batch that ran was approved. A rollback needs no approval. */
     private void promoted(AppView app, StoredChange<?> change, Deployment stable, Report violations) {
         String promote = ReleasePhase.PROMOTE.label();
         boolean begins = promote.equals(AppView.label(stable, ReleaseLabels.PHASE))
@@ -122,7 +120,7 @@ final class ExposureInvariant implements Invariant {
 
     private static int number(Deployment canary, String label) {
         String text = AppView.label(canary, label);
-        // What somebody spoiled allows nothing.
+        // A corrupted label allows nothing.
         return text == null || !NUMBER.matcher(text).matches() ? 0 : Integer.parseInt(text);
     }
 }

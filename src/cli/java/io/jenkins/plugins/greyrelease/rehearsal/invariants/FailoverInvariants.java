@@ -18,10 +18,10 @@ import java.util.function.Predicate;
 
 /**
  * The invariants of failovers, which span clusters. {@link MovedApp} checks each write. This class checks
- * {@code failover-reported}: after a success, every selected app is where the command says it is. That check skips
+ * {@code failover-reported}: after a success, every selected app runs where the command reports it. That check skips
  * commands that overlap, and apps that were disturbed while the command ran.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Use it only on the simulation thread.
  */
 public final class FailoverInvariants {
 
@@ -116,7 +116,7 @@ public final class FailoverInvariants {
         }
 
         /**
-         * The command has reported success.
+         * Called when the command has reported success.
          *
          * @param exceptions the apps that it has reported as not moved
          */
@@ -147,7 +147,7 @@ public final class FailoverInvariants {
             }
         }
 
-        /** The command has ended without reporting success, or was killed. */
+        /** Called when the command has ended without reporting success, or was killed. */
         public void ended() {
             running.remove(this);
         }

@@ -7,7 +7,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Recognizes the labels of failovers. It shares no code with them, so that a bug there cannot hide itself. */
+/**
+ * Recognizes the labels of failovers. It shares no code with the failover implementation, so that it cannot share a bug
+ * with it.
+ */
 final class FailoverLabels {
 
     private static final Pattern STATE =
@@ -23,7 +26,7 @@ final class FailoverLabels {
                 && !(state(before).equals(state(after)) && notes(before).equals(notes(after)));
     }
 
-    /** The labels that must be gone after all moves were returned. */
+    /** The labels that must be gone after all moves were reversed. */
     static Map<String, String> state(HasMetadata object) {
         return select(
                 object,

@@ -29,12 +29,12 @@ record FailoverSite(SimulatedApi api, String namespace, String name) {
         return deployment().map(FailoverSite::desired).orElse(0);
     }
 
-    /** During a release, a label has the replicas of the stable and the canary Deployment together. */
+    /** During a release, a label holds the combined replicas of the stable and the canary Deployment. */
     static int desired(Deployment app) {
         return Math.max(Workloads.replicas(app), Workloads.number(app, ReleaseLabels.DESIRED, 0));
     }
 
-    /** The ready pods that will stay: a pod above the desired number is about to be deleted. */
+    /** The number of ready pods that will remain. Pods beyond the desired count are about to be deleted. */
     int capacity() {
         return deployment()
                 .map(app -> Math.min(desired(app), (int)

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One release is one set of images, in every cluster, from its first canary to its last write (and one other set where
- * it takes finished clusters back). An image by digest is the same from whatever registry a cluster has it.
+ * Checks that a release uses the same set of images in every cluster, from its first canary to its last write. Rolling
+ * back finished clusters uses a second set. Images with the same digest are equal, whichever registry they come from.
  *
- * <p>Does not check: that it is the digest that was approved, nor that a tag was resolved once (the step's tests do);
- * other parts of the template, which admission may change in each cluster differently.
+ * <p>Does not check: that the digest is the approved one or that a tag was resolved only once, which the step's tests
+ * cover; other parts of the template, which admission may change differently in each cluster.
  */
 final class IdentityInvariant implements Invariant {
     private final Map<String, List<String>> images = new TreeMap<>();
@@ -43,7 +43,7 @@ final class IdentityInvariant implements Invariant {
         }
     }
 
-    /** The digest; of an image by tag, its whole name. */
+    /** The digest, or the full name for an image that has only a tag. */
     private static String identity(String image) {
         int at = image.indexOf('@');
         return at < 0 ? image : image.substring(at + 1);

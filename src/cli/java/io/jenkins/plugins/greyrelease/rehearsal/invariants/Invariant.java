@@ -2,15 +2,18 @@ package io.jenkins.plugins.greyrelease.rehearsal.invariants;
 
 import io.jenkins.plugins.greyrelease.simulator.apiserver.StoredChange;
 
-/** One rule of the design that must hold at every change of a simulated cluster. Each says what it does not check. */
+/**
+ * A design rule that must hold after every change in a simulated cluster. Each implementation documents what it does
+ * not check.
+ */
 interface Invariant {
 
-    /** Its name in the design, such as {@code capacity}. */
+    /** The name in the design document, such as {@code capacity}. */
     String name();
 
-    /** A change was stored; {@code app} shows the cluster with the change in it. */
+    /** Called after a change was stored. {@code app} already includes the change. */
     default void changed(AppView app, StoredChange<?> change, Report violations) {}
 
-    /** The rehearsal is over, and this cluster counts as ended. */
+    /** Called at the end of the rehearsal if the release has finished in this cluster. */
     default void ended(AppView app, Report violations) {}
 }

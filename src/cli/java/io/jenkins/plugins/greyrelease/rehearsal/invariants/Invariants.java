@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The design's invariants, held against every change that the simulated API servers store. A cluster in which nothing
- * changes costs nothing.
+ * Checks the design's invariants against every change that the simulated API servers store. A cluster without changes
+ * has no overhead.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Use it only on the simulation thread.
  */
 public final class Invariants {
     private final Scheduler time;
@@ -37,7 +37,8 @@ public final class Invariants {
     private FailoverInvariants failovers;
 
     /**
-     * @param replay the command that shows this run again, seed and all; stands in {@link #throwIfAny}'s message
+     * @param replay the command that repeats this run, including its seed; it appears in the message of
+     *     {@link #throwIfAny}
      */
     public Invariants(Scheduler time, String replay) {
         this.time = time;
@@ -53,7 +54,7 @@ public final class Invariants {
                 new AutoscalerInvariant());
     }
 
-    /** Watches an app in a cluster from now on; its Deployment must be there, in the state before the release. */
+    /** Starts watching an app in a cluster. The Deployment must exist and be in its state before the release. */
     public void watch(ApiServer server, WatchedApp app) {
         AppView view = new AppView(server, app, time);
         apps.add(view);
@@ -69,7 +70,7 @@ public final class Invariants {
         traffic.get(server).computeIfAbsent(app.namespace(), namespace -> new TrafficView(server, namespace, time));
     }
 
-    /** Watches from now on how failovers move the apps of these namespaces between the clusters. Call it once. */
+    /** Starts watching how failovers move the apps of these namespaces between the clusters. Call it once. */
     public void watchFailovers(List<ApiServer> clusters, Set<String> namespaces) {
         failovers = new FailoverInvariants(clusters, namespaces, violations);
     }
@@ -101,24 +102,27 @@ public final class Invariants {
     }
 
     /**
-     * Allows a release of {@code app} to bring batch {@code batch} to this cluster; batch 1 is allowed from the
-     * beginning. To be called where a batch is approved, by who answers the approval, not by the engine.
+     * Allows a release of {@code app} to start batch {@code batch} in this cluster. Batch 1 is always allowed. The code
+     * that grants the approval must call this, not the engine under test.
      */
     public void permit(String cluster, String app, int batch) {
         exposure.permit(cluster, app, batch);
     }
 
-    /** Another release of {@code app} begins in all clusters; see {@link #began(String, String)}. */
+    /** Called when another release of {@code app} starts in all clusters; see {@link #began(String, String)}. */
     public void began(String app) {
         apps.forEach(view -> exposure.began(view.cluster(), app));
     }
 
-    /** Another release of {@code app} begins here: what was allowed to the one before does not hold for it. */
+    /**
+     * Called when another release of {@code app} starts in this cluster. The approvals of the previous release no
+     * longer apply.
+     */
     public void began(String cluster, String app) {
         exposure.began(cluster, app);
     }
 
-    /** What is agreed for a release of an app that is watched in this cluster, from now on. */
+    /** Applies the limits of a release to its app in this cluster from this point on. */
     public void agreed(String cluster, ReleaseSpec spec) {
         apps.stream()
                 .filter(view -> view.cluster().equals(cluster)
@@ -134,7 +138,7 @@ public final class Invariants {
                         spec.timing().minReady().orElse(Duration.ZERO))));
     }
 
-    /** A check that needs the end: to be called once, with the clusters that are listed as open. */
+    /** Runs the checks of the final state, except in the clusters that are still open. Call it once. */
     public void ended(Set<String> open) {
         for (AppView app : apps) {
             if (!open.contains(app.cluster())) {
@@ -143,7 +147,7 @@ public final class Invariants {
         }
     }
 
-    /** The same check for one app in one cluster. */
+    /** Runs the checks of the final state for one app in one cluster. */
     public void ended(String cluster, String app) {
         apps.stream()
                 .filter(view ->
@@ -156,15 +160,14 @@ public final class Invariants {
         traffic.get(app.api()).get(app.app().namespace()).ended(violations);
     }
 
-    /** What was violated so far. */
+    /** The violations so far. */
     public Violations violations() {
         return violations;
     }
 
     /**
-     * Speaks, if anything was violated.
-     *
-     * @throws AssertionError with every violation kept, and the command to see it again
+     * @throws AssertionError if any invariant was violated, with the retained violations and the command to reproduce
+     *     them
      */
     public void throwIfAny() {
         if (violations.count() > 0) {

@@ -166,7 +166,7 @@ final class MovedApp {
         if (added > 0 && Workloads.replicas(after) > demand * sites.size()) {
             violations.add("failover-bounded", cluster, write + " is far above its demand of " + demand + " pods");
         }
-        // A standby that was declared off is assumed to have had pods, and gets them in a return.
+        // A standby cluster that was declared down is assumed to have had pods, and receives them on failback.
         originals
                 .entrySet()
                 .removeIf(home -> home.getValue().replicas() == 0 && FailoverLabels.hasGuest(after, home.getKey()));
@@ -180,11 +180,12 @@ final class MovedApp {
                     sites.values().stream().mapToInt(FailoverSite::desired).sum());
             return;
         }
-        // Guests whose labels were removed look like the cluster's own pods from then on.
+        // Pods that were moved here look like the cluster's own pods once their labels are removed.
         demand += isRelabelled
                 ? FailoverSite.desired(after)
                 : Math.max(0, FailoverSite.desired(after) - FailoverSite.desired(before));
-        // A client that removes the record of guests has removed them, even if it starts other pods in their place.
+        // Removing the record of moved pods counts as removing those pods, even if the client starts other pods in
+        // their place.
         int withoutRemovedGuests = floor - (FailoverLabels.guestPods(before) - FailoverLabels.guestPods(after));
         recount(cluster);
         floor = Math.min(floor, withoutRemovedGuests);

@@ -10,17 +10,17 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * What somebody else changed during a release is not overwritten: pod templates, a pause, the autoscaler's bounds,
- * metrics and behavior.
+ * Checks that a release does not overwrite changes that other clients made during the release: pod templates, the
+ * paused flag, and the autoscaler's bounds, metrics and behavior.
  *
- * <p>Example: somebody sets {@code maxReplicas: 50} on the frozen autoscaler; a thaw that writes the 30 of before is a
+ * <p>Example: a user sets {@code maxReplicas: 50} on the frozen autoscaler. Restoring the earlier value of 30 is then a
  * violation.
  *
- * <p>Does not check: replicas, which the release takes over (see {@code capacity}); labels and annotations; that a
- * person was told (the release's own tests do); pauses while the hand-over itself pauses.
+ * <p>Does not check: replicas, which the release adopts (see {@code capacity}); labels and annotations; that the user
+ * was notified, which the release's own tests cover; the paused flag while the hand-over itself pauses the Deployment.
  */
 final class NotAloneInvariant implements Invariant {
-    /** By cluster, object and field: the value that somebody else wrote last. */
+    /** The value that another client wrote last, by cluster, object and field. */
     private final Map<String, Object> theirs = new TreeMap<>();
 
     @Override
@@ -34,7 +34,8 @@ final class NotAloneInvariant implements Invariant {
             return;
         }
         if (app.byUs() && !AppView.isFrozen(change.before()) && AppView.isFrozen(change.after())) {
-            // A freeze keeps what it covers; the thaw is judged by what somebody else had written.
+            // A freeze saves the values that it replaces. The later restore is checked against the other client's
+            // values.
             return;
         }
         Map<String, Object> before = fields(change.before());

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * One release of an app at a time in a cluster: never two canaries, and a canary's release is the one that holds the
- * lock when it is made.
+ * Checks that an app has only one release at a time in a cluster. There are never two canaries, and a canary is created
+ * only by the release that holds the lock.
  *
- * <p>Does not check: the same app in other clusters; Deployments of somebody else that carry our labels.
+ * <p>Does not check: the same app in other clusters; other clients' Deployments that have the release labels.
  */
 final class OneReleaseInvariant implements Invariant {
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * While an app is released, no write of ours changes or deletes the Deployment or a ReplicaSet of an app that is not.
+ * Checks that a release never changes or deletes the Deployment or a ReplicaSet of an app that is not being released.
  *
  * <p>Does not check: replicas and metadata of Deployments, which node maintenance and failover write under the same
  * client name.

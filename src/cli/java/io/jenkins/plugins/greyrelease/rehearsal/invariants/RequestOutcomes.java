@@ -18,10 +18,10 @@ final class RequestOutcomes {
     private static final double TOLERANCE = 1e-9;
 
     /**
-     * Where some requests go, and how they are treated on the way.
+     * The destination of some requests, with the settings and policies that apply to them.
      *
      * @param apps the apps behind the Service, or its address if it selects no known pods
-     * @param settings of the rule, the backend reference, the Service and its port
+     * @param settings the settings of the rule, the backend reference, the Service and its port
      */
     record Target(String apps, JsonNode settings, Set<JsonNode> policies) {
         @Override
@@ -99,7 +99,7 @@ final class RequestOutcomes {
         }
     }
 
-    /** A copy of a request for the new version does not change what happens to the request itself. */
+    /** Mirroring a request to the new version does not change the outcome of the request itself. */
     private ObjectNode withoutReleaseMirrors(JsonNode settings) {
         ObjectNode kept = RouteFields.without(settings, "filters", "mirrors");
         if (isGenerated(settings.path("mirror").path("host"))) {

@@ -37,6 +37,7 @@ final class RoutingInvariant implements TrafficInvariant {
         Predicate<Rule> relevant = rule -> !object.isRoute()
                 || rule.kind().equals(object.kind()) && rule.route().equals(object.name());
         // Adapting to edits can take several writes, so a write is at fault only if the request was routed correctly
+        // before it.
         misrouted(view, write.apps(), relevant, (request, expected) -> expected.isSame(previous.of(request)))
                 .ifPresent(text -> violations.add("after the " + write.description() + ", " + text));
     }

@@ -3,12 +3,11 @@ package io.jenkins.plugins.greyrelease.rehearsal.invariants;
 import java.time.Duration;
 
 /**
- * An invariant that did not hold.
+ * A violation of an invariant.
  *
- * @param invariant its name
- * @param cluster where
- * @param at virtual time since the beginning
- * @param what in words for a person: what was seen and what should have been
+ * @param invariant the invariant's name
+ * @param at virtual time since the start
+ * @param what a human-readable description of the actual and the expected state
  */
 public record Violation(String invariant, String cluster, Duration at, String what) {
     @Override

@@ -4,7 +4,7 @@ import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects violations. The first {@value #MOST} are kept, all are counted. */
+/** Collects violations. All are counted, but only the first {@value #MOST} are kept. */
 public final class Violations {
     private static final int MOST = 50;
 
@@ -27,12 +27,12 @@ public final class Violations {
         }
     }
 
-    /** The first ones, in order. */
+    /** The retained violations, in order. */
     public List<Violation> found() {
         return List.copyOf(found);
     }
 
-    /** How many there were. */
+    /** The total number of violations. */
     public int count() {
         return count;
     }

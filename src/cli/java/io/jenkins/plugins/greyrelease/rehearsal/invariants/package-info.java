@@ -1,2 +1,2 @@
-/** What must hold in every simulated cluster after every event. */
+/** The invariants that must hold in every simulated cluster after every event. */
 package io.jenkins.plugins.greyrelease.rehearsal.invariants;

@@ -14,7 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The records of approvals: what was asked about what, who said what, when and where, and what came of it. */
+/** Renders the records of approvals: the request, each vote with its voter, time and origin, and the outcome. */
 final class ApprovalTables {
     private ApprovalTables() {}
 

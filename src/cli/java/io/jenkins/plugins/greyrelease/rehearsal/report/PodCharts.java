@@ -15,9 +15,9 @@ import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A chart for each app and cluster, and what its colours mean. */
+/** Renders a chart for each app and cluster, and the legend. */
 final class PodCharts {
-    /** So many charts in which nothing happens may stand among the others. */
+    /** If more than this many charts show no change, those charts are moved to a collapsed section. */
     private static final int FEW = 3;
 
     private final Trace trace;

@@ -54,7 +54,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The report of a run, rehearsed or on real clusters, as one HTML file that needs nothing else. */
+/** The report of a rehearsal or a real run, as one self-contained HTML file. */
 public final class Report {
     private static final DateTimeFormatter UTC =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
@@ -67,12 +67,12 @@ public final class Report {
         this.axis = axis(trace);
     }
 
-    /** The page. Equal traces give equal pages. */
+    /** Renders the page. Equal traces give equal pages. */
     public static String html(Trace trace) {
         return new Report(trace).page();
     }
 
-    /** The axis of everything in the trace. */
+    /** Creates a time axis that covers all events of the trace. */
     private static TimeAxis axis(Trace trace) {
         return TimeAxis.of(
                 trace.length(),

@@ -131,7 +131,7 @@ final class ReportTables {
                         .toList());
     }
 
-    /** A wide table scrolls in its own box, which the keyboard reaches. */
+    /** Wraps a wide table in a scrollable, keyboard-focusable region. */
     static ContainerTag<?> scroll(String label, ContainerTag<?> content) {
         return div().withClass("scroll")
                 .attr("tabindex", "0")

@@ -7,11 +7,11 @@ import j2html.tags.DomContent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Paths and places in files, short enough to be read. */
+/** Formats paths and source positions for display. */
 final class ShortPaths {
     private ShortPaths() {}
 
-    /** The path, with a place to break the line after each slash. */
+    /** Renders a path with a line break opportunity after each slash. */
     static List<DomContent> breakable(String path) {
         List<DomContent> parts = new ArrayList<>();
         int from = 0;
@@ -24,7 +24,10 @@ final class ShortPaths {
         return parts;
     }
 
-    /** {@code deploy/Jenkinsfile:12:5} without its folder: the page's heading has it. */
+    /**
+     * Strips the directory from a position such as {@code deploy/Jenkinsfile:12:5}, because the page heading already
+     * shows it.
+     */
     static String withoutFolder(String position) {
         return position.substring(position.lastIndexOf('/') + 1);
     }

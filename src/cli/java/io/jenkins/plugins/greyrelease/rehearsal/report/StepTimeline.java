@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The pipeline's steps as a table whose last column is a bar over time. */
+/** Renders the pipeline's steps as a table whose last column is a timeline bar. */
 final class StepTimeline {
     private static final int DEEPEST = 6;
-    /** In percent: a step that took no time is seen too. */
+    /** The minimum bar width in percent, so that a step without duration is visible too. */
     private static final double THIN = 0.7;
 
     private final TimeAxis axis;
@@ -40,7 +40,7 @@ final class StepTimeline {
         }
     }
 
-    /** The table, in the order in which the steps began. */
+    /** Renders the table, in the order in which the steps started. */
     static ContainerTag<?> of(TimeAxis axis, Trace trace) {
         StepTimeline timeline = new StepTimeline(axis, trace);
         return DataTable.of(

@@ -1,2 +1,2 @@
-/** The report of a rehearsal: one HTML file for people, without a network. */
+/** The report of a rehearsal: one human-readable HTML file that works offline. */
 package io.jenkins.plugins.greyrelease.rehearsal.report;

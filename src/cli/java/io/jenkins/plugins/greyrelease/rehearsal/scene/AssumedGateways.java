@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * GatewayClasses say in their status what they support, and people write none: a rehearsal assumes that they support
- * what a release may ask for.
+ * Fills in the status of GatewayClasses. The status lists the supported features, but manifests never include it, so a
+ * rehearsal assumes every feature that a release may need.
  */
 public final class AssumedGateways {
     private static final Map<String, ?> STATUS = Map.of(
@@ -20,7 +20,7 @@ public final class AssumedGateways {
 
     private AssumedGateways() {}
 
-    /** Fills the status in, and says for which. */
+    /** Sets the status of each GatewayClass, and returns a description of each assumption. */
     public static List<String> fill(SimulatedCluster cluster) {
         List<String> names = new ArrayList<>();
         for (GenericKubernetesResource each : cluster.server().list(Kind.GATEWAY_CLASS, null, null)) {

@@ -21,15 +21,15 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * What a rehearsal builds images from where the real thing is not there: files that were never built, and images of
- * registries that it does not know. The same names give the same bytes.
+ * Placeholder inputs for image builds in a rehearsal: files that were never built, and images from unknown registries.
+ * The same names give the same bytes.
  */
 public final class AssumedImages {
     private static final int LAYER = 4000;
 
     private AssumedImages() {}
 
-    /** Layers as an order would give them, each part one small file that names what it stands for. */
+    /** Creates the layers of an order. Each part becomes one small file that names the content it replaces. */
     public static CompletableFuture<Layers> layers(LayerOrder order, Executor executor, Consumer<String> log) {
         try {
             Path workspace = Files.createTempDirectory("grey-rehearsal-");
@@ -59,9 +59,9 @@ public final class AssumedImages {
     }
 
     /**
-     * Puts an image into a stand-in that does not have it.
+     * Adds a placeholder for a missing image to a fake registry.
      *
-     * @return what it is called there: a digest that nobody knows cannot be made up
+     * @return the reference by tag, because the image's real digest cannot be reproduced
      */
     static ImageRef standsFor(ImageRef image, StandInRegistry registry) {
         String tag = image.tag().orElse("rehearsed");

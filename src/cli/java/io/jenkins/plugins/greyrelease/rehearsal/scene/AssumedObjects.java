@@ -28,13 +28,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Objects that pods name and the manifests do not have: Secrets made by hand, ConfigMaps of other repositories. Nobody
- * can know that they are missing in the real clusters, so each simulated one gets an object that stands for them. From
- * then on they are objects like others: a pod fails if one is deleted.
+ * Placeholders for objects that pods reference but the manifests lack, such as manually created Secrets or ConfigMaps
+ * from other repositories. They may well exist in the real clusters, so each simulated cluster gets a placeholder. A
+ * placeholder then behaves like any other object: a pod fails if it is deleted.
  */
 final class AssumedObjects {
 
-    /** By what it is called in words; the same object may be asked for with several keys. */
+    /** Keyed by description, because pods may reference several keys of the same object. */
     private final Map<String, HasMetadata> objects = new LinkedHashMap<>();
 
     private final List<String> gates = new ArrayList<>();
@@ -44,7 +44,7 @@ final class AssumedObjects {
         this.manifests = manifests;
     }
 
-    /** @param demands whose new pod templates may name more than the manifests do */
+    /** @param demands the releases, whose new pod templates may reference additional objects */
     static AssumedObjects of(Manifests manifests, List<ExpectedRelease> demands) {
         AssumedObjects assumed = new AssumedObjects(manifests);
         Stream.concat(manifests.objects().stream(), demands.stream().flatMap(each -> each.manifest().stream()))
@@ -58,12 +58,12 @@ final class AssumedObjects {
         return assumed;
     }
 
-    /** Puts them into a cluster. */
+    /** Creates the placeholders in a cluster. */
     void createIn(SimulatedCluster cluster) {
         objects.values().forEach(each -> create(cluster, each));
     }
 
-    /** Each in words, such as {@code secret/db in shop}. */
+    /** A description of each object, such as {@code secret/db in shop}. */
     List<String> names() {
         return Stream.concat(objects.keySet().stream(), gates.stream()).toList();
     }
@@ -117,7 +117,10 @@ final class AssumedObjects {
         }
     }
 
-    /** One that pods of two versions can share; preflight refuses others, and the real one is asked for then. */
+    /**
+     * Assumes a claim that pods of both versions can share. Preflight rejects other access modes when it checks the
+     * real claim.
+     */
     private void claim(String namespace, Volume volume) {
         if (volume.getPersistentVolumeClaim() != null) {
             PersistentVolumeClaim claim = new PersistentVolumeClaimBuilder()
@@ -131,7 +134,7 @@ final class AssumedObjects {
         }
     }
 
-    /** The assumed object of this name, or null if the manifests have it. */
+    /** Returns the placeholder with this name, or null if the manifests contain the object. */
     private HasMetadata add(HasMetadata object) {
         String name = object.getMetadata().getName();
         String namespace = object.getMetadata().getNamespace();

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Applies a fault to one simulated cluster, and ends it again. */
+/** Injects faults into one simulated cluster, and ends them. */
 public final class ClusterFaults implements FaultTarget {
     private static final String QUOTA = "rehearsed-quota";
 
@@ -29,7 +29,10 @@ public final class ClusterFaults implements FaultTarget {
     private final List<ExpectedRelease> demands;
     private final Scheduler time;
 
-    /** @param demands the releases that the pipeline will ask for: the apps and images that faults speak of */
+    /**
+     * @param demands the releases that the pipeline will request, which determine the apps and images that faults apply
+     *     to
+     */
     public ClusterFaults(SimulatedCluster cluster, List<ExpectedRelease> demands, Scheduler time) {
         this.cluster = cluster;
         this.demands = demands;
@@ -117,7 +120,7 @@ public final class ClusterFaults implements FaultTarget {
         return () -> lost.forEach(cluster.controllers().kubelet()::nodeBack);
     }
 
-    /** Those with most pods of the released apps first; of equals the first by name. */
+    /** Sorts the nodes by their number of pods of the released apps, highest first. Ties are sorted by name. */
     private List<String> busiestNodes() {
         Map<String, Integer> pods = new TreeMap<>();
         cluster.server()

@@ -24,19 +24,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Sets the scene: clusters with everything on them up and running, before the pipeline begins.
+ * The clusters of a rehearsal, with all workloads running before the pipeline starts.
  *
- * @param fleet the clusters
- * @param remarks what was made up or left out, for people
- * @param assumed objects that pods need and the manifests do not have, in words
+ * @param remarks human-readable notes on objects that were generated or skipped
+ * @param assumed descriptions of objects that pods need but the manifests lack
  */
 public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<String> assumed) {
     private static final Duration LONGEST = Duration.ofMinutes(15);
     private static final String ONLY_CLUSTER = "cluster-1";
 
     /**
-     * Builds the clusters of the fleet, or those that the steps name; loads the manifests, or makes up the apps that
-     * the demands name; and waits until all is up.
+     * Builds the clusters of the fleet, or else the clusters that the steps name. Then loads the manifests, or else
+     * generates the apps that the releases name, and waits until all workloads are running.
      */
     public static ClusterSetup set(
             Optional<FleetSpec> fleet,
@@ -126,7 +125,7 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
             }
         }
         if (!later.isEmpty()) {
-            // a rollback needs an earlier version: let a second version replace the first
+            // A rollback needs an earlier version, so replace the first version with a second.
             fleet.settle(time, LONGEST);
             later.forEach((key, app) ->
                     app.moveTo(fleet.cluster(key.substring(0, key.indexOf('/'))).server(), app.name() + ":current"));
@@ -138,7 +137,10 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
         }
     }
 
-    /** The apps that steps move to other clusters: those that any of them names, or one in each namespace. */
+    /**
+     * Generates the apps that steps move to other clusters: the apps that any of those steps names, or else one per
+     * namespace.
+     */
     private static void makeUpMoved(
             SimulatedFleet fleet, List<ClusterSpec> specs, List<ClusterFailoverArgs> moves, List<String> remarks) {
         Set<String> named = new TreeSet<>();
@@ -162,7 +164,7 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
         }
     }
 
-    /** @param name of a Deployment, perhaps with the namespace that it is in */
+    /** @param name the name of a Deployment, optionally as {@code namespace/name} */
     private static void makeUpMoved(ApiServer server, String namespace, String name, Set<String> made) {
         String app = name.substring(name.indexOf('/') + 1);
         MadeUpApp one = new MadeUpApp(namespace, app, app, app + ":before");
@@ -172,7 +174,7 @@ public record ClusterSetup(SimulatedFleet fleet, List<String> remarks, List<Stri
         }
     }
 
-    /** Nothing for a selection that is wrong: the step that asks for it says what is wrong. */
+    /** Returns an empty list for an invalid selection. The step itself reports the error. */
     private static List<ClusterSpec> selected(List<ClusterSpec> specs, List<String> clusters) {
         Problems problems = new Problems();
         List<ClusterSpec> selected = ClusterSelection.of(specs, clusters, problems);

@@ -42,25 +42,26 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Finds out which clusters and apps a Jenkinsfile speaks of, by running it once with release steps that only listen: so
- * names may come from variables, parameters and loops. What such a run does not reach is not found.
+ * Finds the clusters and apps that a Jenkinsfile refers to. It runs the Jenkinsfile once with release steps that only
+ * record their arguments, so names may come from variables, parameters and loops. Steps that this run does not reach
+ * are not found.
  */
 public final class Discovery {
     private static final Duration LONGEST = Duration.ofDays(2);
     private static final int MOST_EVENTS = 200_000;
-    /** More than a pipeline has that does not wait for an answer that never comes. */
+    /** More events than a pipeline has, unless it waits for an answer that never comes. */
     private static final int SHORT = 20_000;
 
     private Discovery() {}
 
     /**
-     * What was found.
+     * The result of a discovery run.
      *
-     * @param demands in the order of the steps, those that release first
-     * @param clusters names or {@code label:value} that the other steps speak of
+     * @param demands in the order of the steps, with those of release steps first
+     * @param clusters the names or {@code label:value} selectors that the other steps use
      * @param drained steps that drain nodes
      * @param moved steps that move apps to other clusters
-     * @param brought images that steps bring to other registries, as they name them
+     * @param brought the images that steps copy to other registries, as the steps name them
      */
     public record Found(
             List<ExpectedRelease> demands,
@@ -69,7 +70,10 @@ public final class Discovery {
             List<ClusterFailoverArgs> moved,
             List<String> brought) {
 
-        /** The namespace for objects of manifests that name none: the one in which the releases look for them. */
+        /**
+         * The namespace for manifest objects that specify none. This is the namespace of the releases if they all use
+         * the same one.
+         */
         public String namespace() {
             List<String> all =
                     demands.stream().map(ExpectedRelease::namespace).distinct().toList();
@@ -78,22 +82,22 @@ public final class Discovery {
     }
 
     /**
-     * One run of it.
+     * The result of one run.
      *
-     * @param outcome how it would end if all releases went well; empty: it would not within days
+     * @param outcome the outcome if all releases succeed; empty if the run would not end within days
      */
     record Heard(Found found, Optional<PipelineOutcome> outcome) {}
 
     /**
-     * Listens to a Jenkinsfile.
+     * Runs the discovery for a Jenkinsfile.
      *
-     * @throws io.jenkins.plugins.greyrelease.pipeline.spi.UsageError if the Jenkinsfile is wrong in itself
+     * @throws io.jenkins.plugins.greyrelease.pipeline.spi.UsageError if the Jenkinsfile is invalid
      */
     public static Found of(String text, String name, PipelineOptions options) {
         return heard(text, name, options, new Silence(), MOST_EVENTS).found();
     }
 
-    /** The same, given up sooner. */
+    /** Runs the discovery with a lower limit on events. */
     static Heard heard(String text, String name, PipelineOptions options, PipelineListener listener) {
         return heard(text, name, options, listener, SHORT);
     }
@@ -109,7 +113,7 @@ public final class Discovery {
     private static Found found(List<ExpectedRelease> demands, List<StepTask> tasks) {
         tasks.forEach(task -> task.app().ifPresent(app -> demands.add(running(task, app))));
         if (demands.isEmpty()) {
-            // a step that looks at all apps needs one to look at
+            // A step that inspects all apps needs at least one app.
             tasks.stream()
                     .filter(task -> task instanceof CapacityAdviceArgs || task instanceof PdbGuardArgs)
                     .forEach(task -> demands.add(running(task, "web")));
@@ -132,7 +136,7 @@ public final class Discovery {
                         .toList());
     }
 
-    /** Runs it with steps that do nothing. */
+    /** Runs the pipeline with steps that have no effect. */
     private static Optional<PipelineOutcome> run(Pipeline pipeline, PipelineListener listener, int most) {
         VirtualTime time = new VirtualTime();
         PipelineRun run = pipeline.start(time, listener);
@@ -140,7 +144,7 @@ public final class Discovery {
         return Optional.ofNullable(run.done().getNow(null));
     }
 
-    /** An app that is there already: which version of it does not matter. */
+    /** Represents an app that must already be running, in any version. */
     private static ExpectedRelease running(StepTask task, String app) {
         String namespace = task.namespace().isEmpty() ? "default" : task.namespace();
         return new ExpectedRelease(
@@ -210,7 +214,7 @@ public final class Discovery {
         return new WrittenFile(context, path).read();
     }
 
-    /** The container that a patch needs to find. */
+    /** The container that a patch refers to, which must therefore exist. */
     private static Optional<String> container(StepContext context, CanaryBatchArgs args) {
         return args.patch()
                 .flatMap(patch -> patch instanceof PatchArgument.File file
@@ -221,7 +225,7 @@ public final class Discovery {
                 .flatMap(patch -> patch.changed().stream().findFirst());
     }
 
-    /** Notes what it was asked for and says that all went well. */
+    /** A step that records its arguments and reports success. */
     private static final class Listening extends PluginStep {
         private final BiConsumer<StepContext, Map<String, Object>> listener;
 

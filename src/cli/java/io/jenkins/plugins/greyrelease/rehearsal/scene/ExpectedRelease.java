@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one release step of a pipeline will ask of the clusters, as far as this shows before it runs.
+ * The request that one release step of a pipeline will make, as far as it is known before the run.
  *
- * @param clusters names or {@code label:value}; empty: all that run the app
- * @param container whose image changes, if the step says so
- * @param image the new one; empty if the step brings a manifest or rolls back
- * @param manifest the new Deployment, if the step brings one
- * @param routes those whose weights it sets, each as {@code HTTPRoute/cart}
- * @param more whether the step brings configuration or a patch, with which the image may stay
- * @param reads the ConfigMap that the app's pods must read for that already; empty: none
+ * @param clusters names or {@code label:value} selectors; if empty, all clusters that run the app
+ * @param container the container whose image changes, if the step specifies it
+ * @param image the new image; empty if the step has a manifest or rolls back
+ * @param manifest the new Deployment, if the step has one
+ * @param routes the routes whose weights the step sets, each as {@code HTTPRoute/cart}
+ * @param more whether the step has configuration or a patch, in which case the image may stay the same
+ * @param reads the ConfigMap that the app's pods must already read for that configuration, if any
  */
 public record ExpectedRelease(
         String namespace,
@@ -31,7 +31,7 @@ public record ExpectedRelease(
         routes = List.copyOf(routes);
     }
 
-    /** One that leaves all but the image or the manifest alone. */
+    /** Creates a release that changes only the image or the manifest. */
     public ExpectedRelease(
             String namespace,
             String app,
@@ -42,12 +42,12 @@ public record ExpectedRelease(
         this(namespace, app, clusters, container, image, manifest, List.of(), false, Optional.empty());
     }
 
-    /** Its app, {@code namespace/name}. */
+    /** The app as {@code namespace/name}. */
     public String key() {
         return namespace + "/" + app;
     }
 
-    /** The images that are new with it. */
+    /** The images that the release introduces. */
     List<String> newImages() {
         return image.map(List::of)
                 .or(() ->
@@ -57,7 +57,7 @@ public record ExpectedRelease(
                 .orElse(List.of());
     }
 
-    /** Whether it rolls back to an earlier version. */
+    /** Whether the release rolls back to an earlier version. */
     boolean goesBack() {
         return newImages().isEmpty() && !more;
     }

@@ -10,13 +10,13 @@ import io.jenkins.plugins.greyrelease.simulator.apiserver.ApiServer;
 import io.jenkins.plugins.greyrelease.simulator.fault.FaultSpec;
 import java.util.function.UnaryOperator;
 
-/** What somebody else does to an app in the middle of a release, with kubectl. Does nothing to what is not there. */
+/** Simulates a user who edits an app with kubectl during a release. An edit of a missing object has no effect. */
 final class ExternalEdit {
     private final ApiServer server;
     private final String namespace;
     private final String app;
 
-    /** @param key the app, {@code namespace/name} */
+    /** @param key the app as {@code namespace/name} */
     ExternalEdit(ApiServer server, String key) {
         this.server = server;
         this.namespace = key.substring(0, key.indexOf('/'));

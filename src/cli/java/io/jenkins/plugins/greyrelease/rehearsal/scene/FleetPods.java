@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The pods of all simulated clusters, as one metric server for the whole fleet has them. */
+/** The pods of all simulated clusters, as a single fleet-wide metrics server sees them. */
 public final class FleetPods implements MonitoredPods {
     private final List<SimulatedCluster> clusters;
     /** The cluster of each pod that {@link #in} has returned, by uid. */

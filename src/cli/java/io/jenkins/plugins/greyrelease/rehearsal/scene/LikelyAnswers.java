@@ -19,10 +19,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Finds out which assumed answers must be others than usual, so that a pipeline does not fail for what nobody knows:
- * one that stops if {@code git describe} prints nothing runs on a Jenkins where it prints something. It is run a few
- * times with steps that do nothing; after each failure the last answer that had decided something is taken for the
- * contrary, or the last variable that was missing is there.
+ * Finds the default assumptions that must be overridden so that a pipeline does not fail only because of unknown
+ * values. For example, a pipeline may stop if {@code git describe} prints nothing, although the command always prints
+ * something in Jenkins. The pipeline is run a few times with steps that have no effect. After each failure, the last
+ * answer that affected control flow is inverted, or the last missing variable is assumed to be set.
  */
 public final class LikelyAnswers {
     private static final int MOST_RUNS = 25;
@@ -38,35 +38,35 @@ public final class LikelyAnswers {
     }
 
     /**
-     * What was found out.
+     * The result of the search.
      *
-     * @param contrary the answers to take for the contrary, as {@code PipelineOptions} has them; empty if nothing
-     *     fails, or nothing helps
-     * @param found what the pipeline speaks of with these answers
+     * @param contrary the answers to override, in the format of {@code PipelineOptions}; empty if the pipeline does not
+     *     fail or no override helps
+     * @param found the clusters and apps that the pipeline refers to with these answers
      */
     public record Likely(Map<String, String> contrary, Discovery.Found found) {}
 
     /**
-     * Looks for them.
+     * Runs the search.
      *
-     * @throws UsageError if the Jenkinsfile is wrong in itself
+     * @throws UsageError if the Jenkinsfile is invalid
      */
     public static Likely of(String text, String name, Supplier<PipelineOptions> surroundings) {
         return new LikelyAnswers(text, name, surroundings).search();
     }
 
     /**
-     * An answer to try.
+     * An override to try.
      *
-     * @param text what it is; empty: only that it is another than usual
+     * @param text the string to assume; if empty, only the dependent conditions are inverted
      */
     private record Choice(String call, String text) {}
 
     /**
-     * How one run ended.
+     * The result of one trial run.
      *
-     * @param end where and why it failed; empty: it did not
-     * @param choices other answers for those that decided something, the last one first
+     * @param end the position and reason of the failure; empty on success
+     * @param choices the possible overrides of the answers that affected control flow, latest first
      */
     private record Trial(Optional<String> end, List<Choice> choices, Discovery.Found found) {}
 
@@ -96,7 +96,10 @@ public final class LikelyAnswers {
         return last.end().isEmpty() ? new Likely(chosen, last.found()) : asUsual();
     }
 
-    /** A run that fails may have been given up before it spoke of everything. */
+    /**
+     * Repeats the discovery with default assumptions, because a failed trial may have been cut off before it reached
+     * every step.
+     */
     private Likely asUsual() {
         return new Likely(Map.of(), Discovery.of(text, name, surroundings.get()));
     }

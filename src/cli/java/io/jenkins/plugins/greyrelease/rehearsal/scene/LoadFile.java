@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The load on apps over time, as a file has it: lines of {@code time,app,load}, or {@code time,app,load,metric}. The
- * time counts from when the pipeline begins, in seconds or as {@code 10m}; the load is what all pods of the app
- * together use, with straight lines between the points: millicores of CPU where no metric is named, bytes of
- * {@code memory}, and of anything else what autoscalers are to see under that name. Empty lines and lines that begin
- * with {@code #} are skipped. A heading may name the columns in any order. Spreadsheets may save the file in their own
- * ways, see {@link SheetRows}.
+ * The load on apps over time, read from lines of {@code time,app,load} or {@code time,app,load,metric}. The time is
+ * relative to the start of the pipeline, in seconds or in a form such as {@code 10m}. The load is the total of all pods
+ * of the app, interpolated linearly between the points. It is in millicores of CPU if no metric is named, and in bytes
+ * for {@code memory}. For any other metric, it is the value that autoscalers read under that name. Empty lines and
+ * lines that start with {@code #} are skipped. A header row may name the columns in any order. See {@link SheetRows}
+ * for the spreadsheet formats that are accepted.
  *
- * <p>Example: {@code 0,cart,600} and {@code 10m,cart,1800} are 1,200 millicores after five minutes.
+ * <p>Example: {@code 0,cart,600} and {@code 10m,cart,1800} give 1,200 millicores after five minutes.
  *
- * @param loads by app, which is a name or {@code namespace/name}, and by metric
+ * @param loads keyed by app, as a name or {@code namespace/name}, and then by metric
  */
 public record LoadFile(Map<String, Map<String, LoadTrace>> loads) {
     static final String CPU = "cpu";
@@ -31,7 +31,7 @@ public record LoadFile(Map<String, Map<String, LoadTrace>> loads) {
         loads = new LinkedHashMap<>(loads);
     }
 
-    /** The CPU of the apps that have one. */
+    /** The CPU load of each app that has one. */
     public Map<String, LoadTrace> apps() {
         Map<String, LoadTrace> apps = new LinkedHashMap<>();
         loads.forEach((app, metrics) -> Optional.ofNullable(metrics.get(CPU)).ifPresent(of -> apps.put(app, of)));
@@ -48,19 +48,19 @@ public record LoadFile(Map<String, Map<String, LoadTrace>> loads) {
     }
 
     /**
-     * Reads the file.
+     * Parses the file.
      *
-     * @param file its name, for messages
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException naming every bad line
+     * @param file the file name for error messages
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing every invalid line
      */
     public static LoadFile read(String file, String text) {
         return new LoadFileReader(file).read(text);
     }
 
     /**
-     * Puts these loads on the apps of all clusters, from now on.
+     * Applies these loads to the apps of all clusters, starting at {@code now}.
      *
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException naming the apps that no cluster has
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing the apps that no cluster has
      */
     public void on(SimulatedFleet fleet, Duration now) {
         Problems problems = new Problems();
@@ -79,7 +79,8 @@ public record LoadFile(Map<String, Map<String, LoadTrace>> loads) {
     }
 
     /**
-     * Puts these loads on the apps of a cluster, from now on; an app is meant by its name, or {@code namespace/name}.
+     * Applies these loads to the apps of one cluster, starting at {@code now}. Apps are matched by name or
+     * {@code namespace/name}.
      */
     private void on(SimulatedCluster cluster, Duration now) {
         cluster.server().list(Kind.DEPLOYMENT, null, null).forEach(deployment -> {

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads a {@link LoadFile} and finds everything that is wrong with it. */
+/** Parses a {@link LoadFile} and collects all its problems. */
 final class LoadFileReader {
     private static final List<String> COLUMNS = List.of("time", "app", "load", "metric");
     private static final int NEEDED = 3;
@@ -21,7 +21,7 @@ final class LoadFileReader {
     private final String file;
     private final Problems problems = new Problems();
     private final Map<String, Map<String, TreeMap<Duration, Double>>> points = new LinkedHashMap<>();
-    /** Where each column is, as the heading says. */
+    /** The order of the columns, from the header row if there is one. */
     private List<String> columns = COLUMNS;
 
     LoadFileReader(String file) {
@@ -53,7 +53,9 @@ final class LoadFileReader {
         return new LoadFile(loads);
     }
 
-    /** Takes the columns from a row that names them. Others may be there, unless one is a known name with a slip. */
+    /**
+     * Reads the columns from a header row. Unknown columns are allowed unless they look like a misspelled known name.
+     */
     private boolean heading(Row row) {
         List<String> names =
                 row.fields().stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();

@@ -9,13 +9,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Answers queries by the load file: no real server is asked in virtual time. */
+/** Answers metric queries from the load file, because a real server cannot be queried in virtual time. */
 public final class LoadQueries implements MetricQueries {
     private final Optional<LoadFile> load;
     private final Scheduler time;
     private final Duration from;
 
-    /** The load begins now. */
+    /** The times in the load file are relative to this call. */
     public LoadQueries(Optional<LoadFile> load, Scheduler time) {
         this.load = load;
         this.time = time;

@@ -14,24 +14,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An app that a Jenkinsfile names and no manifest describes: ten pods, a Service and a disruption budget. The
- * pods request 100m of CPU and 128Mi of memory each, so that autoscalers can be rehearsed.
+ * A generated app for a name that a Jenkinsfile uses and no manifest defines: ten pods, a Service and a disruption
+ * budget. Each pod requests 100m of CPU and 128Mi of memory, so that autoscalers can be rehearsed.
  *
- * @param namespace where it is put
- * @param name of everything it consists of
- * @param container name of its only container
- * @param image what it runs
- * @param reads a ConfigMap that its pods read; empty: none
+ * @param name the name of all the app's objects
+ * @param container the name of the only container
+ * @param reads a ConfigMap that the pods read, if any
  */
 public record MadeUpApp(String namespace, String name, String container, String image, Optional<String> reads) {
-    /** How many pods a made-up app has. */
+    /** The number of pods of a generated app. */
     static final int PODS = 10;
 
     private static final int PORT = 8080;
     private static final int LONGEST_LABEL = 63;
     private static final String VOLUME = "config";
 
-    /** One whose pods read no ConfigMap. */
+    /** Creates an app whose pods read no ConfigMap. */
     public MadeUpApp(String namespace, String name, String container, String image) {
         this(namespace, name, container, image, Optional.empty());
     }
@@ -46,7 +44,7 @@ public record MadeUpApp(String namespace, String name, String container, String 
         return (colon > plain.lastIndexOf('/') ? plain.substring(0, colon) : plain) + ":before";
     }
 
-    /** Creates it. */
+    /** Creates the app's objects. */
     public void createIn(ApiServer server) {
         reads.ifPresent(map -> server.create(
                 SimulatedCluster.OWNER,
@@ -91,12 +89,12 @@ public record MadeUpApp(String namespace, String name, String container, String 
                         .build());
     }
 
-    /** Name of its Service. */
+    /** The name of the app's Service. */
     String service() {
         return shortened(name);
     }
 
-    /** Gives it another image, as its owner would; its pods roll. */
+    /** Changes the image as the app's owner would, which starts a rolling update. */
     public void moveTo(ApiServer server, String newImage) {
         Deployment now = server.get(Kind.DEPLOYMENT, namespace, name);
         server.update(
@@ -115,7 +113,7 @@ public record MadeUpApp(String namespace, String name, String container, String 
                         .build());
     }
 
-    /** Whether the cluster has a Deployment of that name already. */
+    /** Whether the cluster already has a Deployment with this name. */
     boolean isIn(ApiServer server) {
         return server.find(Kind.DEPLOYMENT, namespace, name).isPresent();
     }
@@ -124,7 +122,7 @@ public record MadeUpApp(String namespace, String name, String container, String 
         return Map.of("app", shortened(name));
     }
 
-    /** Labels, containers and Services have shorter names than Deployments may have. */
+    /** Labels, containers and Services have a lower limit on name length than Deployments. */
     private static String shortened(String name) {
         return name.substring(0, Math.min(name.length(), LONGEST_LABEL))
                 .replace('.', '-')

@@ -11,16 +11,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Nodes that a Jenkinsfile names and a simulated cluster has not: a rehearsal's clusters have made-up names of nodes.
+ * Generates the nodes that a Jenkinsfile names but a simulated cluster lacks, because simulated clusters have generated
+ * node names.
  */
 final class MadeUpNodes {
-    /** So many nodes have a label that no node has. */
+    /** The number of nodes to generate for a label that no node has. */
     private static final int OF_A_LABEL = 2;
 
     private MadeUpNodes() {}
 
     /**
-     * Adds those that are missing, dealt out over the racks.
+     * Adds the missing nodes, spread over the racks.
      *
      * @param nodes names, or labels such as {@code pool=blue}
      * @return the names of the nodes that were added

@@ -16,7 +16,7 @@ final class MadeUpRoutes {
     private MadeUpRoutes() {}
 
     /**
-     * Creates those of known kinds; the release says what it misses.
+     * Creates the routes of known kinds. The release itself reports any that are missing.
      *
      * @param routes each as {@code HTTPRoute/cart}
      */

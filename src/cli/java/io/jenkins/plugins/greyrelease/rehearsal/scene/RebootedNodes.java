@@ -9,8 +9,8 @@ import io.jenkins.plugins.greyrelease.simulator.controllers.node.Kubelet;
 import java.time.Duration;
 
 /**
- * Reboots the nodes of a maintenance whose block would do so: in a rehearsal its commands do nothing. A node goes when
- * the block has ended, as after {@code ssh NODE sudo reboot}.
+ * Simulates the reboot that the block of a node maintenance would trigger, because commands have no effect in a
+ * rehearsal. A node goes down after the block has ended, as it would after {@code ssh NODE sudo reboot}.
  */
 final class RebootedNodes {
     private static final Duration STOPS = Duration.ofSeconds(3);

@@ -7,20 +7,20 @@ import io.jenkins.plugins.greyrelease.simulator.registry.SampleImage;
 import io.jenkins.plugins.greyrelease.simulator.registry.StandInRegistry;
 import java.util.List;
 
-/** Does to the registries of a rehearsal what a fault says. */
+/** Injects faults into the registries of a rehearsal. */
 public final class RegistryFaultTarget implements FaultTarget {
     private static final int LAYER = 1500;
 
     private final SimulatedRegistries registries;
     private final List<ExpectedRelease> demands;
 
-    /** @param demands the releases whose images faults speak of */
+    /** @param demands the releases whose images the faults apply to */
     public RegistryFaultTarget(SimulatedRegistries registries, List<ExpectedRelease> demands) {
         this.registries = registries;
         this.demands = demands;
     }
 
-    /** None: registries are of no cluster. */
+    /** Empty, because registries do not belong to a cluster. */
     @Override
     public String cluster() {
         return "";

@@ -3,13 +3,13 @@ package io.jenkins.plugins.greyrelease.rehearsal.scene;
 import java.util.regex.Pattern;
 
 /**
- * Numbers as spreadsheets write them in different countries: {@code 1200.5}, {@code 1200,5}, {@code 1,200.5},
- * {@code 1.200,5}, {@code 1 200,5}. What has two meanings is refused: {@code 1,200} is 1200 in London and 1.2 in
- * Berlin.
+ * Parses numbers in the formats that spreadsheets use in different locales: {@code 1200.5}, {@code 1200,5},
+ * {@code 1,200.5}, {@code 1.200,5}, {@code 1 200,5}. Ambiguous numbers are rejected: {@code 1,200} is 1200 in London
+ * and 1.2 in Berlin.
  */
 final class SheetNumber {
     private static final Pattern PLAIN = Pattern.compile("\\d{1,15}(\\.\\d{1,6})?(E\\+?(0?\\d|1[0-5]))?");
-    /** Blanks, also those that do not break a line, and apostrophes between groups of three digits. */
+    /** Groups of three digits that are separated by spaces, non-breaking spaces or apostrophes. */
     private static final Pattern SPACED = Pattern.compile("\\d{1,3}([ \u00A0\u2009\u202F'’]\\d{3})+([.,]\\d+)?");
 
     private static final Pattern GROUPED = Pattern.compile("\\d{1,3}((,\\d{3})+\\.\\d+|(\\.\\d{3})+,\\d+)");
@@ -19,10 +19,10 @@ final class SheetNumber {
     private SheetNumber() {}
 
     /**
-     * Reads a number of zero or more.
+     * Parses a non-negative number.
      *
-     * @param point whether a point can only be a decimal point, as in files that have commas between fields
-     * @throws IllegalArgumentException if it is none, or may be two; the message says what to write
+     * @param point whether a dot is always a decimal point, as in comma-separated files
+     * @throws IllegalArgumentException if the text is invalid or ambiguous; the message suggests a correction
      */
     static double parse(String text, boolean point) {
         if (TWO_MEANINGS.matcher(text).matches() && !(point && text.contains("."))) {

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Plays BuildKit in a simulated cluster: nothing is built, and an image with the labels that were asked for stands for
- * what it would have been. The same request gives the same image.
+ * A fake BuildKit in a simulated cluster. It builds nothing and pushes a placeholder image with the requested labels.
+ * The same request gives the same image.
  */
 public final class SimulatedBuilder {
     private static final Duration TAKES = Duration.ofSeconds(90);
@@ -23,12 +23,12 @@ public final class SimulatedBuilder {
 
     private final Function<String, Optional<StandInRegistry>> registries;
 
-    /** @param registries by host; empty: none is there */
+    /** @param registries looks up a registry by host */
     public SimulatedBuilder(Function<String, Optional<StandInRegistry>> registries) {
         this.registries = registries;
     }
 
-    /** What the container of a build does. */
+    /** Simulates the container of a build pod. */
     public ContainerWork work(Pod pod) {
         List<String> arguments = pod.getSpec().getContainers().get(0).getArgs();
         String output = arguments == null

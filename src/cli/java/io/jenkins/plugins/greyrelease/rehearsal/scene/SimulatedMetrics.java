@@ -13,16 +13,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The sources of metrics of a rehearsal: those of the fleet, or one of every name where it has none. */
+/**
+ * The metric sources of a rehearsal: those that the fleet configures, or else a Prometheus that matches any source
+ * name.
+ */
 final class SimulatedMetrics {
     private SimulatedMetrics() {}
 
-    /** Where the simulated server of a kind is. */
+    /** The URL of the simulated server of a type. */
     static String url(String kind) {
         return "https://" + kind + ".rehearsal";
     }
 
-    /** @param kinds of which there is a simulated server; a source of another kind is asked as a Prometheus */
+    /** @param kinds the types that have a simulated server; a source of any other type is queried as a Prometheus */
     static List<MetricServers> of(Optional<FleetSpec> fleet, Set<String> kinds, RetryingClient client) {
         List<MetricServers> all = new ArrayList<>();
         fleet.flatMap(FleetSpec::prometheus)

@@ -25,18 +25,18 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 
-/** Stand-ins for the registries of a fleet, and the way to them that everything else takes to real ones. */
+/** Fakes for the registries of a fleet, accessed through the same client code as real registries. */
 public final class SimulatedRegistries {
     private static final String CLIENT = "grey";
     private static final String ASSUMED = "assumed by the rehearsal";
-    /** Bytes of the layers of an image that is made up. */
+    /** The layer sizes of a generated image, in bytes. */
     private static final int[] LAYERS = {3000, 2000, 1000};
 
     private final SimulatedNetwork net;
     private final RetryingClient client;
     private final Registries registries;
 
-    /** Empty ones; credentials are not asked for. */
+    /** Creates empty registries that require no credentials. */
     public SimulatedRegistries(List<RegistrySpec> specs, Scheduler time, Ids ids) {
         net = new SimulatedNetwork(time);
         client = new RetryingClient(net.client(CLIENT), time, ids, RetryPolicy.USUAL);
@@ -54,13 +54,13 @@ public final class SimulatedRegistries {
     }
 
     /**
-     * Where an image is that another one is built on.
+     * The location of a base image.
      *
-     * @param madeUp whether no stand-in had it, so that another one stands for it now
+     * @param madeUp whether no fake registry had the image, so that a placeholder was added
      */
     public record Base(ImageLocation place, boolean madeUp) {}
 
-    /** Where this image is; of a host that the fleet does not have, in a registry that is made up as well. */
+    /** Locates a base image. If the fleet does not have its host, the registry is generated too. */
     public Base base(ImageRef image) {
         String host = image.registry();
         Optional<Registries.Member> configured = registries.byHost(host);
@@ -73,10 +73,10 @@ public final class SimulatedRegistries {
     }
 
     /**
-     * Puts images into them, those of registries that the fleet has: what runs is in all registries; what is going to
-     * be released or brought elsewhere is where it is named and, if no step of the pipeline brings it there, in all
-     * others too. That Harbor replicates from a registry to those that have it as their upstream has to be assumed, and
-     * the policy's name says so.
+     * Adds images to the fleet's registries. Running images go to all registries. An image that will be released or
+     * copied goes to the registry in its name, and also to all others if no step of the pipeline copies images. Harbor
+     * replication from each upstream registry to its downstream registries is assumed, and the name of the policy shows
+     * that.
      */
     public void fill(SimulatedFleet fleet, Discovery.Found found) {
         for (RegistrySpec spec : registries.specs()) {
@@ -102,7 +102,10 @@ public final class SimulatedRegistries {
                 .forEach(each -> put(each, ref)));
     }
 
-    /** What is named by digest alone has to be believed. */
+    /**
+     * Adds an image. For a reference by digest, the registry only claims to have it, because the content cannot be
+     * reproduced.
+     */
     static void put(StandInRegistry registry, ImageRef image) {
         if (image.digest().isPresent()) {
             registry.claim(image.repository(), image.digest().get().toString());
@@ -111,20 +114,20 @@ public final class SimulatedRegistries {
         }
     }
 
-    /** The image, if one of these has it, or should. */
+    /** Parses an image reference, and returns it if its host is one of these registries. */
     Optional<ImageRef> configured(String image) {
         try {
             return Optional.of(ImageRef.of(image))
                     .filter(ref -> registries.byHost(ref.registry()).isPresent());
         } catch (IllegalArgumentException e) {
-            // the API server says what is wrong with it
+            // The API server reports the invalid reference.
             return Optional.empty();
         }
     }
 
     /**
-     * A pattern of how pods name this image, from whatever registry: {@code *shop/cart:2*} of {@code
-     * harbor.example/shop/cart:2}.
+     * Returns a pattern that matches this image in any registry: {@code *shop/cart:2*} for
+     * {@code harbor.example/shop/cart:2}.
      */
     static String anywhere(String image) {
         int slash = image.indexOf('/');
@@ -133,9 +136,9 @@ public final class SimulatedRegistries {
     }
 
     /**
-     * Refuses faults of registries that are not there.
+     * Rejects faults for unknown registries.
      *
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException naming all of them
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all such faults
      */
     public void check(List<FaultSpec> faults) {
         List<String> known = registries.specs().stream().map(RegistrySpec::name).toList();
@@ -152,22 +155,22 @@ public final class SimulatedRegistries {
         problems.throwIfAny("rehearse");
     }
 
-    /** As steps and releases reach them. */
+    /** The registry clients for steps and releases. */
     public Registries registries() {
         return registries;
     }
 
-    /** How many requests of ours it has answered. */
+    /** The number of this tool's requests that a registry has served. */
     public int requests(String name) {
         return net.traffic().on(CLIENT, name).requests();
     }
 
-    /** The stand-in that image references with this host mean. */
+    /** The fake registry for a host in image references. */
     public Optional<StandInRegistry> at(String host) {
         return registries.byHost(host).map(Registries.Member::name).map(this::named);
     }
 
-    /** The stand-in of this name. */
+    /** The fake registry with this name. */
     public StandInRegistry named(String name) {
         return net.named(name).orElseThrow(() -> new IllegalArgumentException("no registry " + name));
     }

@@ -46,7 +46,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.sonarqube.ws.Qualitygates.ProjectStatusResponse.Status;
 
-/** The other systems of a rehearsal: everything is in order there, unless a fault says otherwise. */
+/** The fake external systems of a rehearsal. They report success unless a fault is injected. */
 public final class SimulatedServices implements FaultTarget {
     private static final String SONARQUBE = "https://sonarqube.rehearsal";
 
@@ -54,7 +54,7 @@ public final class SimulatedServices implements FaultTarget {
 
     private static final String GITLAB = "https://gitlab.rehearsal";
     private static final String CMDB = "https://cmdb.rehearsal";
-    /** It has one machine, which is in no cluster: a step that asks it changes nothing. */
+    /** The CMDB lists one machine that is in no cluster, so a step that queries it changes nothing. */
     private static final String NO_LABELS = "{\"nodes\": [{\"node\": \"simulated-machine\"}]}";
 
     private static final String RECEIVER = "https://notify.rehearsal";
@@ -70,10 +70,10 @@ public final class SimulatedServices implements FaultTarget {
     private final RunNotifier news;
 
     /**
-     * @param pods those of all clusters
-     * @param newImages of the releases
-     * @param fleet who is notified in earnest, and which sources of metrics there are; here nothing leaves the machine
-     * @param note takes what is to be seen of it afterwards
+     * @param pods the pods of all clusters
+     * @param newImages the images of the releases
+     * @param fleet configures the notification receivers and metric sources; all are replaced by local fakes
+     * @param note receives messages for the report
      */
     public SimulatedServices(
             Scheduler time,
@@ -146,12 +146,11 @@ public final class SimulatedServices implements FaultTarget {
                 client);
     }
 
-    /** How tickets and commits stand, and what they were told. */
+    /** Describes the state of the tickets and commits, and the updates that they received. */
     public List<String> told() {
         return Stream.concat(jira.words().stream(), gitlab.words().stream()).toList();
     }
 
-    /** Who hears what happens. */
     public RunNotifier news() {
         return news;
     }
@@ -164,7 +163,7 @@ public final class SimulatedServices implements FaultTarget {
         return jira;
     }
 
-    /** None: it is of no cluster. */
+    /** Empty, because the services do not belong to a cluster. */
     @Override
     public String cluster() {
         return "";
@@ -199,7 +198,7 @@ public final class SimulatedServices implements FaultTarget {
         return () -> sonar.faults().gates(Optional.empty());
     }
 
-    /** Switches a fault on, and returns what switches it off. */
+    /** Enables a fault and returns the action that disables it. */
     private static Runnable switchOn(Consumer<Boolean> fault) {
         fault.accept(true);
         return () -> fault.accept(false);

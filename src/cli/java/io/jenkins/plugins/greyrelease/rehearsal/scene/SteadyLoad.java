@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Gives apps with a CPU autoscaler the load at which it keeps the number of pods they have. */
+/** Gives each app with a CPU autoscaler the load at which the autoscaler keeps the current number of pods. */
 final class SteadyLoad {
     private static final BigDecimal MILLI = BigDecimal.valueOf(1000);
 
     private SteadyLoad() {}
 
-    /** For the autoscalers there are, and for each that comes; an app that has a load keeps it. */
+    /** Applies to existing and future autoscalers. An app that already has a load keeps it. */
     static void on(SimulatedCluster cluster) {
         cluster.server().list(Kind.HPA, null, null).forEach(hpa -> under(hpa, cluster));
         cluster.server().observe(change -> {
@@ -47,8 +47,8 @@ final class SteadyLoad {
     }
 
     /**
-     * Pods × request × target. Worked example: 10 pods that request 200m each at a target of 60 % take 10 × 200 × 0.6 =
-     * 1200 millicores; at a target of 150m each they take 1500.
+     * Pods × request × target. Worked example: 10 pods that request 200m each at a target of 60 % use 10 × 200 × 0.6 =
+     * 1200 millicores. At a target of 150m each, they use 1500.
      */
     static Optional<Double> millicores(HorizontalPodAutoscaler hpa, Deployment deployment) {
         int min = Objects.requireNonNullElse(hpa.getSpec().getMinReplicas(), 1);

@@ -1,2 +1,2 @@
-/** Sets up the clusters and systems of a rehearsal, and what goes wrong in them. */
+/** Sets up the clusters and external systems of a rehearsal, and injects faults into them. */
 package io.jenkins.plugins.greyrelease.rehearsal.scene;

@@ -9,15 +9,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A step that cannot be simulated, and what the rehearsal answered in its place.
+ * A step that cannot be simulated, and the answer that the rehearsal used instead.
  *
  * @param at virtual time since the start
- * @param position where the step stands in the Jenkinsfile
+ * @param position the step's position in the Jenkinsfile
  * @param step such as {@code sh}
- * @param text its command or arguments
+ * @param text the step's command or arguments
  * @param answer such as {@code exit code 0}
- * @param source where the answer comes from: {@code assumed}, or the file that holds it
- * @param decisive whether it decided where the pipeline went
+ * @param source {@code assumed}, or the file that provided the answer
+ * @param decisive whether the answer affected control flow
  */
 public record AssumedAnswer(
         Duration at, String position, String step, String text, String answer, String source, boolean decisive) {
@@ -25,11 +25,11 @@ public record AssumedAnswer(
     private static final String NOBODY = "assumed";
     private static final int LONGEST = 60;
 
-    /** What surrounds the steps of a pipeline, and does no work itself. */
+    /** Assumptions about the environment of a pipeline, as opposed to work that it does. */
     private static final Set<String> SURROUNDINGS = Set.of(
             "variable", "library", "description", "agent container", "podTemplate", "manifests", HiddenCalls.CONDITION);
 
-    /** Steps of plugins that change clusters by themselves. */
+    /** Steps of other plugins that change clusters directly. */
     private static final Set<String> DEPLOYING = Set.of("kubernetesDeploy", "openshiftDeploy", "helmDeploy");
 
     private static final Pattern DEPLOYMENT =
@@ -38,17 +38,17 @@ public record AssumedAnswer(
                     + "|\\bhelm\\b[^|;&]*\\b(upgrade|install|uninstall|rollback|delete)\\b"
                     + "|\\bargocd\\b[^|;&]*\\b(sync|set)\\b|\\bskaffold\\s+(run|deploy)\\b");
 
-    /** One that is not known to have decided anything. */
+    /** Creates an answer that is not known to have affected control flow. */
     public AssumedAnswer(Duration at, String position, String step, String text, String answer, String source) {
         this(at, position, step, text, answer, source, false);
     }
 
-    /** The same, which has decided where the pipeline went. */
+    /** Returns a copy that is marked as having affected control flow. */
     AssumedAnswer decides() {
         return new AssumedAnswer(at, position, step, text, answer, source, true);
     }
 
-    /** Whether it stands for a step's work, and nobody gave it. */
+    /** Whether this is a default assumption that replaces a step's work. */
     boolean assumedWork() {
         return source.equals(NOBODY) && !SURROUNDINGS.contains(step) && !isWrittenFile();
     }
@@ -58,7 +58,7 @@ public record AssumedAnswer(
         return step.equals(WrittenFile.ASSUMPTION);
     }
 
-    /** Whether it stands for a change of a real cluster. */
+    /** Whether the assumed step would change a real cluster. */
     boolean deploys() {
         return assumedWork() && (DEPLOYING.contains(step) || deployingLine().isPresent());
     }
@@ -67,7 +67,7 @@ public record AssumedAnswer(
         return commands().filter(line -> DEPLOYMENT.matcher(line).find()).findFirst();
     }
 
-    /** The lines of a script that do something: continued lines are joined, comments and shell options left out. */
+    /** The commands of a script. Continued lines are joined, and comments and shell options are dropped. */
     private Stream<String> commands() {
         return text.replaceAll("\\s*\\\\\\R\\s*", " ")
                 .lines()
@@ -75,7 +75,10 @@ public record AssumedAnswer(
                 .filter(line -> !line.matches("|#.*|set( +([-+]\\w+|pipefail|errexit|nounset))+;?"));
     }
 
-    /** The call in short, with its place; of a script, the line that changes clusters, or else its first command. */
+    /**
+     * Summarizes the call with its position. For a script, shows the line that changes clusters, or else the first
+     * command.
+     */
     String call() {
         String line = deployingLine().or(() -> commands().findFirst()).orElse("");
         String shown = line.length() > LONGEST ? line.substring(0, LONGEST) + "…" : line;

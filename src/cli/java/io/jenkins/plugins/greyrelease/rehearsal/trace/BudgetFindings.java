@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** When disruption budgets would have blocked the drain of a node. */
+/** Reports when disruption budgets would have blocked a node drain. */
 final class BudgetFindings {
-    /** A drain asks again every few seconds: what is shorter hardly delays it. */
+    /** A drain retries every few seconds, so a shorter block hardly delays it. */
     private static final Duration SHORT = Duration.ofMinutes(1);
-    /** {@code kubectl drain} asks again after so long: what is shorter does not delay it. */
+    /** The retry interval of {@code kubectl drain}. A shorter block does not delay it. */
     private static final Duration AGAIN = Duration.ofSeconds(5);
 
     private final Trace trace;
@@ -34,7 +34,7 @@ final class BudgetFindings {
         }
     }
 
-    /** One finding for each budget, over all clusters that have it; one for apps without any. */
+    /** Returns one finding for each budget across all its clusters, and one for each app without a budget. */
     static List<Finding> of(Trace trace) {
         if (!trace.rehearsed()) {
             return List.of();
@@ -51,8 +51,8 @@ final class BudgetFindings {
     }
 
     /**
-     * Whether it blocks even when all pods are there and serve and none is extra: then it is not the release that makes
-     * it block.
+     * Whether the budget blocks even when exactly the desired pods exist and serve. If so, the release is not the
+     * cause.
      */
     private boolean atRest(BudgetSpan budget) {
         List<PodSample> samples = trace.samplesOf(budget.cluster(), budget.app());

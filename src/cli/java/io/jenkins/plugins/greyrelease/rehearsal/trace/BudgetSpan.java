@@ -5,11 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A disruption budget over an app's pods, and when it would have refused every eviction.
+ * A disruption budget that covers an app's pods, and the periods in which it would have rejected every eviction.
  *
- * @param name of the PodDisruptionBudget; of several over the same pods all names
- * @param terms its own words, such as {@code maxUnavailable: 0}
- * @param blocks in order; empty: it would always have let a pod go
+ * @param name the name of the PodDisruptionBudget, or all names if several cover the same pods
+ * @param terms the budget's setting, such as {@code maxUnavailable: 0}
+ * @param blocks in order; empty if the budget always allowed an eviction
  */
 public record BudgetSpan(String cluster, String app, String name, String terms, List<Block> blocks) {
     public BudgetSpan {
@@ -17,10 +17,10 @@ public record BudgetSpan(String cluster, String app, String name, String terms, 
     }
 
     /**
-     * A time in which a node drain would have waited.
+     * A period in which a node drain would have waited.
      *
-     * @param from first moment, virtual time since the start
-     * @param lasted how long
+     * @param from the start, in virtual time since the start of the rehearsal
+     * @param lasted the duration
      */
     public record Block(Duration from, Duration lasted) {
         Duration until() {
@@ -28,12 +28,12 @@ public record BudgetSpan(String cluster, String app, String name, String terms, 
         }
     }
 
-    /** All blocks together. */
+    /** The total duration of all blocks. */
     Duration blocked() {
         return blocks.stream().map(Block::lasted).reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** The longest block, of equals the first; there must be one. */
+    /** The longest block, or the first of several equally long blocks. There must be at least one block. */
     Block longest() {
         return blocks.stream()
                 .max(Comparator.comparing(Block::lasted).thenComparing(Block::from, Comparator.reverseOrder()))

@@ -10,16 +10,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where serving pods were fewer than wanted. When more are asked for, by an autoscaler or an owner, they are not
- * missing before they first serve: until then they are on their way, which is another thing to tell.
+ * Reports when fewer pods were serving than desired. After an autoscaler or owner scales up, the new pods count as
+ * starting, not as missing, until they first serve. Starting pods are reported separately.
  */
 final class CapacityFindings {
-    /** What takes longer than this to come is not merely starting. */
+    /** A pod that takes longer than this to serve is not merely starting. */
     private static final Duration START = Duration.ofMinutes(1);
 
     private CapacityFindings() {}
 
-    /** One finding for each app that fell short anywhere, or one that says that none did; and who waited for pods. */
+    /**
+     * Returns one finding for each app that fell short in any cluster, or one finding that none did. Also reports the
+     * apps that waited for new pods.
+     */
     static List<Finding> of(Trace trace) {
         Map<String, Map<String, Dip>> dips = new LinkedHashMap<>();
         Map<String, Map<String, Dip>> waits = new LinkedHashMap<>();
@@ -63,7 +66,9 @@ final class CapacityFindings {
         return what + ": " + Enumerations.words(each) + ".";
     }
 
-    /** Before an app first had all its pods, it was starting, not releasing. */
+    /**
+     * Drops the samples before the app first had all its pods, because it was still starting and not being released.
+     */
     private static List<PodSample> fromFull(List<PodSample> samples) {
         for (int i = 0; i < samples.size(); i++) {
             if (samples.get(i).ready() >= samples.get(i).desired()) {
@@ -74,9 +79,10 @@ final class CapacityFindings {
     }
 
     /**
-     * The deepest dip, and how long serving pods were below the wanted number in all. Worked example: 10 wanted; 9
-     * serve from second 60, 8 from 70, 10 from 90: 2 missing at 70, below for 30 s. Of 12 that are wanted later only
-     * those are missing that have served by then.
+     * Returns the deepest dip, and the total time for which serving pods were below the desired count. Worked example:
+     * 10 pods are desired; 9 serve from second 60, 8 from second 70 and 10 from second 90. The result is 2 missing at
+     * second 70, and 30 s below. If the desired count later rises to 12, only pods that have served by then can count
+     * as missing.
      */
     static Dip deepest(List<PodSample> samples, Duration end) {
         Dip dip = new Dip();
@@ -89,7 +95,7 @@ final class CapacityFindings {
         return dip;
     }
 
-    /** The most pods that were on their way at once, and for how long any was. */
+    /** Returns the highest number of pods that were starting at once, and the total time in which any were starting. */
     static Dip longestWay(List<PodSample> samples, Duration end) {
         Dip way = new Dip();
         int reached = 0;

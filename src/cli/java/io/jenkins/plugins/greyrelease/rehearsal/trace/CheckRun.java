@@ -5,23 +5,23 @@ import java.time.Duration;
 /**
  * One run of the block of a release step.
  *
- * @param at when it ended, virtual time since the start
- * @param clusters those of the batch, separated by blanks
- * @param batch from 1
- * @param batches how many there are
- * @param passed whether the block ended well
- * @param realSteps steps in it that were really carried out
- * @param assumedSteps steps in it whose outcome was assumed
+ * @param at the end of the run, in virtual time since the start
+ * @param clusters the clusters of the batch, separated by spaces
+ * @param batch the batch number, starting at 1
+ * @param batches the number of batches
+ * @param passed whether the block succeeded
+ * @param realSteps the steps in the block that were executed
+ * @param assumedSteps the steps in the block whose outcome was assumed
  */
 public record CheckRun(
         Duration at, String clusters, int batch, int batches, boolean passed, int realSteps, int assumedSteps) {
 
-    /** Whether it had no step that could have found anything. */
+    /** Whether the block had no step that could have detected a problem. */
     boolean empty() {
         return realSteps == 0 && assumedSteps == 0;
     }
 
-    /** Whether the outcome rests on assumptions alone. */
+    /** Whether the outcome is based only on assumptions. */
     public boolean flowOnly() {
         return assumedSteps > 0 && realSteps == 0;
     }

@@ -3,13 +3,13 @@ package io.jenkins.plugins.greyrelease.rehearsal.trace;
 import java.time.Duration;
 
 /**
- * Where one cluster ended.
+ * The final state of one cluster.
  *
- * @param from the version it had, an image
- * @param to the version it was to get, an image
- * @param took from the first change to the end; zero if nothing was changed
- * @param rolledBackIn from the start of the rollback until all was as before; null if it did not roll back
- * @param remark more for people; may be empty
+ * @param from the previous image
+ * @param to the target image
+ * @param took the time from the first change to the end; zero if nothing was changed
+ * @param rolledBackIn the duration of the rollback; null if the cluster did not roll back
+ * @param remark a human-readable detail; may be empty
  */
 public record ClusterOutcome(
         String cluster,
@@ -21,7 +21,7 @@ public record ClusterOutcome(
         Duration rolledBackIn,
         String remark) {
 
-    /** How it ended. */
+    /** The possible results in a cluster. */
     public enum Result {
         RELEASED("released"),
         ROLLED_BACK("back on the old version"),
@@ -36,17 +36,17 @@ public record ClusterOutcome(
             this.title = title;
         }
 
-        /** The result for people. */
+        /** The display name. */
         public String title() {
             return open() ? title + ", open" : title;
         }
 
-        /** The result without the remark that it is open. */
+        /** The display name without the suffix for an open release. */
         public String state() {
             return title;
         }
 
-        /** Whether somebody still has to end it. */
+        /** Whether a user still has to finish the release. */
         public boolean open() {
             return this == PAUSED || this == UNREACHABLE;
         }

@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** When a release began, rolled back and ended in each of its clusters. Not thread-safe. */
+/** Records when a release started, rolled back and ended in each of its clusters. Not thread-safe. */
 public final class ClusterTimes {
     private final List<String> clusters;
     private final Map<String, Duration> began = new TreeMap<>();
     private final Map<String, Duration> back = new TreeMap<>();
     private final Map<String, Duration> ended = new TreeMap<>();
 
-    /** @param clusters those of the release */
+    /** @param clusters the clusters of the release */
     public ClusterTimes(List<String> clusters) {
         this.clusters = List.copyOf(clusters);
     }
 
-    /** Takes the time of an event of the release, if it moves a cluster from one state to another. */
+    /** Records the time of a release event that changes the state of a cluster. */
     public void event(ReleaseEvent event, Duration at) {
         List<String> names = names(event);
         switch (event.kind()) {
@@ -28,7 +28,7 @@ public final class ClusterTimes {
             case ROLLING_BACK -> names.forEach(name -> back.putIfAbsent(name, at));
             case ROLLED_BACK, CLUSTER_DONE -> names.forEach(name -> ended.put(name, at));
             default -> {
-                // the other kinds move no cluster from one state to another
+                // Other events do not change the state of a cluster.
             }
         }
     }
@@ -39,12 +39,12 @@ public final class ClusterTimes {
     }
 
     /**
-     * Where a cluster ended.
+     * Returns the final state of a cluster.
      *
-     * @param app as it is called in the trace
-     * @param from the image that it had
-     * @param to the image that it was to get
-     * @param now the end for a cluster whose own end was not told
+     * @param app the app's name in the trace
+     * @param from the previous image
+     * @param to the target image
+     * @param now the end time to use if none was reported for the cluster
      */
     public ClusterOutcome outcome(
             ReleaseResult.ClusterResult result, String app, String from, String to, Duration now) {

@@ -2,13 +2,16 @@ package io.jenkins.plugins.greyrelease.rehearsal.trace;
 
 import java.util.List;
 
-/** Enumerations for people. */
+/** Formats lists as English phrases. */
 final class Enumerations {
     private static final int MOST = 4;
 
     private Enumerations() {}
 
-    /** {@code a}; {@code a and b}; {@code a, b and c}; of more than four the first three and how many others. */
+    /**
+     * Returns {@code a}, {@code a and b} or {@code a, b and c}. With more than four items, returns the first three and
+     * the number of others.
+     */
     static String words(List<String> all) {
         if (all.size() == 1) {
             return all.get(0);

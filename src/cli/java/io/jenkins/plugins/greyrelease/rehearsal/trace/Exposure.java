@@ -12,25 +12,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How far the new version had got when it was stopped.
+ * The traffic that the new version had received when it was stopped.
  *
- * @param batch the text of the batch that stopped it
- * @param cluster where its share was largest
- * @param newReady serving pods of the new version there, at that moment
- * @param ready all serving pods there, at that moment
- * @param share its largest share of requests there, 0 to 1
- * @param fleetShare its largest share over all clusters together, 0 to 1
- * @param requests that it got until it was gone, at {@link #RATE} a second for each serving pod
+ * @param batch describes the batch that stopped the version
+ * @param cluster the cluster in which the version's share was largest
+ * @param newReady the serving pods of the new version in that cluster at that time
+ * @param ready all serving pods in that cluster at that time
+ * @param share the largest share of requests in that cluster, 0 to 1
+ * @param fleetShare the largest share over all clusters together, 0 to 1
+ * @param requests the requests that the version received until it was removed, at {@link #RATE} per second for each
+ *     serving pod
  */
 record Exposure(String batch, String cluster, int newReady, int ready, double share, double fleetShare, long requests) {
-    /** Requests a second for each serving pod, as rehearsals have them. */
+    /** The simulated requests per second for each serving pod. */
     static final int RATE = StandInMetrics.RATE;
 
     /**
-     * The largest share of requests that the new version had until {@code alarm}. Worked example: clusters a and b with
-     * 10 serving pods each, 1 of them new in a: 10 % in a, 1 / 20 = 5 % over both.
+     * Computes the largest share of requests that the new version had before {@code alarm}. Worked example: clusters a
+     * and b have 10 serving pods each, and 1 pod in a is new. The share is 10 % in a, and 1 / 20 = 5 % over both.
      *
-     * @return empty if no batch had begun
+     * @return empty if no batch had started
      */
     static Optional<Exposure> until(Trace trace, Mark alarm) {
         Optional<Mark> batch = trace.marks().stream()
@@ -59,7 +60,7 @@ record Exposure(String batch, String cluster, int newReady, int ready, double sh
                 requests(begin(trace, alarm), trace)));
     }
 
-    /** Requests that the new version got from then on, in all clusters. */
+    /** The requests that the new version received in all clusters since the given time. */
     private static long requests(Duration from, Trace trace) {
         Map<List<String>, PodSample> last = new LinkedHashMap<>();
         double requests = 0;
@@ -74,7 +75,7 @@ record Exposure(String batch, String cluster, int newReady, int ready, double sh
         return Math.round(requests);
     }
 
-    /** When the release began that the alarm stopped: shares of one before it are not its own. */
+    /** The start of the release that the alarm stopped. Shares of earlier releases must not count. */
     private static Duration begin(Trace trace, Mark alarm) {
         return trace.marks().stream()
                 .filter(mark -> mark.kind() == Mark.Kind.RELEASE && mark.at().compareTo(alarm.at()) <= 0)
@@ -82,7 +83,7 @@ record Exposure(String batch, String cluster, int newReady, int ready, double sh
                 .reduce(Duration.ZERO, (first, second) -> second);
     }
 
-    /** What each app and cluster had at {@code from}, and all that changed until {@code to}. */
+    /** The sample of each app and cluster at {@code from}, followed by all changes until {@code to}. */
     private static List<PodSample> since(Duration from, Trace trace, Duration to) {
         Map<List<String>, PodSample> first = new LinkedHashMap<>();
         List<PodSample> later = new ArrayList<>();

@@ -1,14 +1,14 @@
 package io.jenkins.plugins.greyrelease.rehearsal.trace;
 
 /**
- * One thing a rehearsal showed.
+ * One finding of a rehearsal.
  *
- * @param weight how much it matters
- * @param text a sentence or two in plain words
+ * @param weight the severity
+ * @param text one or two human-readable sentences
  */
 public record Finding(Weight weight, String text) {
 
-    /** How much a finding matters. */
+    /** The severity of a finding. */
     public enum Weight {
         GOOD("Good"),
         INFO("Known"),
@@ -21,7 +21,7 @@ public record Finding(Weight weight, String text) {
             this.title = title;
         }
 
-        /** The weight for people. */
+        /** The display name. */
         public String title() {
             return title;
         }

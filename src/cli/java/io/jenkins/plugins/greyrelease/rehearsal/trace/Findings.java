@@ -11,11 +11,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What a trace shows, in plain words: pure functions of the trace. */
+/** Derives human-readable findings from a trace. All methods are pure functions of the trace. */
 public final class Findings {
     private Findings() {}
 
-    /** All findings, the weightiest first. */
+    /** Returns all findings, most severe first. */
     public static List<Finding> of(Trace trace) {
         List<Finding> all = new ArrayList<>();
         violations(trace, all);

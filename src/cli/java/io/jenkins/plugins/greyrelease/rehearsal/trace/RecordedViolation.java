@@ -3,11 +3,11 @@ package io.jenkins.plugins.greyrelease.rehearsal.trace;
 import java.time.Duration;
 
 /**
- * An invariant that did not hold: a fault of Grey Release itself.
+ * A violated invariant, which indicates a bug in Grey Release itself.
  *
  * @param at virtual time since the start
- * @param cluster where, or null for the fleet
- * @param invariant its name
- * @param text what was seen
+ * @param cluster the affected cluster, or null for the fleet
+ * @param invariant the invariant's name
+ * @param text describes the observed state
  */
 public record RecordedViolation(Duration at, String cluster, String invariant, String text) {}

@@ -3,12 +3,12 @@ package io.jenkins.plugins.greyrelease.rehearsal.trace;
 import java.util.List;
 
 /**
- * What only a rehearsal has. The same pipeline, manifests, faults and seed give the same trace.
+ * The part of a trace that only a rehearsal has. The same pipeline, manifests, faults and seed give the same trace.
  *
- * @param seed all chance of the run
- * @param replay the command that gives this trace again
- * @param events how many events the simulation carried out, each with all invariants checked
- * @param violations invariants that did not hold; must be empty
+ * @param seed the seed for all randomness
+ * @param replay the command that reproduces this trace
+ * @param events the number of simulated events; all invariants were checked after each
+ * @param violations the violated invariants; expected to be empty
  */
 public record Simulation(
         long seed,

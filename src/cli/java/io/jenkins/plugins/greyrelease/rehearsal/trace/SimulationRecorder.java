@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes down what happens in a rehearsal. Not thread-safe: a simulation has one thread. */
+/** Records the trace of a rehearsal. Not thread-safe, because a simulation has one thread. */
 public final class SimulationRecorder extends TraceRecorder {
     private final long seed;
     private final String replay;
@@ -25,7 +25,7 @@ public final class SimulationRecorder extends TraceRecorder {
         assumptions.add(assumption);
     }
 
-    /** An answer that was added has decided where the pipeline went. */
+    /** Marks a recorded answer as having affected control flow. */
     public void decided(AssumedAnswer assumption) {
         int at = assumptions.lastIndexOf(assumption);
         if (at >= 0) {
@@ -33,12 +33,12 @@ public final class SimulationRecorder extends TraceRecorder {
         }
     }
 
-    /** Adds a budget over an app. */
+    /** Adds a disruption budget that covers an app. */
     public void budget(BudgetSpan budget) {
         budgets.add(budget);
     }
 
-    /** Adds a broken invariant. */
+    /** Adds a violated invariant. */
     public void violation(RecordedViolation violation) {
         violations.add(violation);
     }

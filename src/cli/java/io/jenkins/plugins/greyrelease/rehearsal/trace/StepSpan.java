@@ -5,14 +5,14 @@ import io.jenkins.plugins.greyrelease.pipeline.spi.StepStatus;
 import java.time.Duration;
 
 /**
- * One step of the pipeline from begin to end.
+ * One step of the pipeline from start to end.
  *
  * @param id unique in the trace
- * @param parent id of the enclosing step, or null
+ * @param parent the id of the enclosing step, or null
  * @param name the step, such as {@code stage}
- * @param label its arguments for people, may be empty
- * @param end null while it runs
- * @param position where it stands in the Jenkinsfile, such as {@code Jenkinsfile:12:5}; may be empty
+ * @param label a summary of the arguments; may be empty
+ * @param end null while the step runs
+ * @param position the position in the Jenkinsfile, such as {@code Jenkinsfile:12:5}; may be empty
  */
 public record StepSpan(
         String id,
@@ -24,7 +24,7 @@ public record StepSpan(
         Status status,
         String position) {
 
-    /** How a step ended. */
+    /** The status of a step. */
     public enum Status {
         RUNNING,
         SUCCESS,
@@ -33,7 +33,7 @@ public record StepSpan(
         FAILED,
         ABORTED;
 
-        /** As the pipeline tells it. */
+        /** Converts the status that the pipeline reports. */
         public static Status of(StepStatus status) {
             return switch (status) {
                 case SUCCESS -> SUCCESS;
@@ -45,7 +45,7 @@ public record StepSpan(
         }
     }
 
-    /** A step that begins, as the pipeline tells it. */
+    /** Creates the span of a step that the pipeline has reported as started. */
     public static StepSpan begun(
             String id, String parentId, String name, String label, Duration start, Position position) {
         return new StepSpan(
@@ -59,7 +59,7 @@ public record StepSpan(
                 position.toString());
     }
 
-    /** How long the step took; zero while it runs. */
+    /** The duration of the step; zero while it runs. */
     public Duration took() {
         return end == null ? Duration.ZERO : end.minus(start);
     }

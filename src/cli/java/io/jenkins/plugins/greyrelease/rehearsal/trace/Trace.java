@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * All that happened in one run, rehearsed or on real clusters, in the order it happened.
+ * The chronological record of one run, rehearsed or on real clusters.
  *
- * @param title what ran, such as the Jenkinsfile's path
- * @param simulation what only a rehearsal has; null for a run on real clusters
- * @param start the clock at the beginning; virtual in a rehearsal, as all times are
- * @param length how much time passed
+ * @param title the name of the run, such as the Jenkinsfile's path
+ * @param simulation the data that only a rehearsal has; null for a run on real clusters
+ * @param start the start time; in a rehearsal, all times are virtual
+ * @param length the duration of the run
  * @param result the pipeline's result, as Jenkins names it
- * @param failure why the pipeline did not succeed, with its place; empty if it did
- * @param refused whether it failed because a step refused what it was asked for, with nothing changed anywhere
- * @param open whether it did not succeed because a step was left open, as when a cluster cannot be reached
- * @param clusters names, in the fleet's order
+ * @param failure the reason why the pipeline failed, with its source position; empty on success
+ * @param refused whether the run failed because a step rejected its input before any cluster was changed
+ * @param open whether the run did not succeed because a step was left unfinished, as when a cluster is unreachable
+ * @param clusters the cluster names, in the fleet's order
  */
 public record Trace(
         String title,
@@ -49,7 +49,7 @@ public record Trace(
         outcomes = List.copyOf(outcomes);
     }
 
-    /** Whether it ran on simulated clusters. */
+    /** Whether the run used simulated clusters. */
     public boolean rehearsed() {
         return simulation != null;
     }
@@ -59,22 +59,21 @@ public record Trace(
         return rehearsed() ? simulation.assumptions() : List.of();
     }
 
-    /** Budgets over the apps; they are not watched in real clusters. */
+    /** The disruption budgets of the apps. They are not watched in real clusters. */
     List<BudgetSpan> budgets() {
         return rehearsed() ? simulation.budgets() : List.of();
     }
 
-    /** Invariants that did not hold; must be empty. */
+    /** The violated invariants; expected to be empty. */
     public List<RecordedViolation> violations() {
         return rehearsed() ? simulation.violations() : List.of();
     }
 
-    /** What it is worth. */
     public TraceVerdict verdict() {
         return TraceVerdict.of(this);
     }
 
-    /** The verdict in a sentence or two, for people. */
+    /** Explains the verdict in one or two sentences. */
     public String sentence() {
         return verdict().sentence(this);
     }

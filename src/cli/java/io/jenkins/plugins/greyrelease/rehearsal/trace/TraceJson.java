@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A trace as JSON: the records of this package with their own names; times and durations are seconds since the start
- * with milliseconds; plus {@code verdict} and {@code findings}.
+ * Serializes a trace as JSON. The keys are the component names of this package's records, plus {@code verdict} and
+ * {@code findings}. Times and durations are in seconds since the start, with millisecond precision.
  */
 public final class TraceJson {
     private static final ObjectMapper MAPPER = JsonMapper.builder()
@@ -30,7 +30,7 @@ public final class TraceJson {
 
     private TraceJson() {}
 
-    /** The document, indented; ends with a line feed. */
+    /** Returns the indented document, with a trailing newline. */
     public static String of(Trace trace) {
         ObjectNode root = MAPPER.valueToTree(trace);
         root.put("verdict", trace.verdict().name());

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes down what happens in a run. Not thread-safe. */
+/** Records the trace of a run. Not thread-safe. */
 public class TraceRecorder {
     private final String title;
     private final Instant start;
@@ -32,16 +32,16 @@ public class TraceRecorder {
         this.start = start;
     }
 
-    /** Names the clusters, in the fleet's order. */
+    /** Adds the cluster names, in the fleet's order. */
     public final void clusters(List<String> names) {
         clusters.addAll(names);
     }
 
     /**
-     * Keeps the sample if its numbers differ from the last one of that app and cluster. Of several at one moment the
-     * last one stays.
+     * Records a sample if its counts differ from the last sample of that app and cluster. It replaces an earlier sample
+     * with the same time.
      *
-     * @return whether it was kept
+     * @return whether the sample was recorded
      */
     public final boolean sample(PodSample sample) {
         List<String> key = List.of(sample.cluster(), sample.app());
@@ -57,20 +57,19 @@ public class TraceRecorder {
         return true;
     }
 
-    /** Adds a mark. */
     public final void mark(Mark mark) {
         marks.add(mark);
     }
 
-    /** A step begins; its span has no end yet. */
+    /** Records the start of a step. The span has no end yet. */
     public final void stepStarted(StepSpan running) {
         steps.put(running.id(), running);
     }
 
     /**
-     * A step ends.
+     * Records the end of a step.
      *
-     * @throws IllegalStateException if it never began
+     * @throws IllegalStateException if the step never started
      */
     public final void stepEnded(String id, Duration end, StepSpan.Status status) {
         StepSpan span = steps.get(id);
@@ -87,25 +86,25 @@ public class TraceRecorder {
         checks.add(check);
     }
 
-    /** Takes down how an approval stands; the last state of each is kept. */
+    /** Records the state of an approval, replacing its previous state. */
     public final void approval(Approval approval) {
         approvals.put(approval.id(), approval);
     }
 
-    /** Adds where a cluster ended. */
+    /** Adds the final state of a cluster. */
     public final void outcome(ClusterOutcome outcome) {
         outcomes.add(outcome);
     }
 
-    /** Where clusters ended, as far as was added. */
+    /** The cluster outcomes recorded so far. */
     public final List<ClusterOutcome> outcomes() {
         return List.copyOf(outcomes);
     }
 
     /**
-     * Says why the pipeline did not succeed.
+     * Records the reason why the pipeline failed.
      *
-     * @param wasRefused whether a step refused what it was asked for, with nothing changed anywhere
+     * @param wasRefused whether a step rejected its input before any cluster was changed
      */
     public final void failed(String why, boolean wasRefused) {
         failure = why;
@@ -117,7 +116,7 @@ public class TraceRecorder {
         open = true;
     }
 
-    /** The trace so far, of a run on real clusters. */
+    /** Returns the trace so far, for a run on real clusters. */
     public final Trace finish(Duration length, String result) {
         return finish(length, result, null);
     }

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A trace as text, one line per event, ordered by time: equal traces give equal text, byte for byte, so that two runs
- * can be compared with {@code diff}.
+ * Formats a trace as text, with one line per event in chronological order. Equal traces give identical text, so two
+ * runs can be compared with {@code diff}.
  */
 public final class TraceText {
     private final List<Line> lines = new ArrayList<>();
 
     private TraceText() {}
 
-    /** The whole text; ends with a line feed. */
+    /** Returns the whole text, with a trailing newline. */
     public static String of(Trace trace) {
         TraceText text = new TraceText();
         trace.steps().forEach(text::step);
@@ -34,7 +34,7 @@ public final class TraceText {
         out.append("replay ").append(oneLine(trace.simulation().replay())).append('\n');
         out.append("start ").append(trace.start()).append('\n');
         out.append("clusters ").append(String.join(" ", trace.clusters())).append('\n');
-        // stable: events of one moment keep the order in which they were written above
+        // The sort is stable, so simultaneous events keep the order in which they were added above.
         lines(text).forEach(line -> out.append(time(line.at()))
                 .append(' ')
                 .append(line.text())

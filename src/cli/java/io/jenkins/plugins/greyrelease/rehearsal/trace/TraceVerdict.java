@@ -7,25 +7,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What came of a run, in one word. {@link Trace#sentence} says it in one sentence. */
+/** The overall result of a run. {@link Trace#sentence} explains it. */
 public enum TraceVerdict {
-    /** Everything ended well in a rehearsal, and the checks ran. */
+    /** The rehearsal succeeded, and the checks ran. */
     REHEARSED("Rehearsed"),
-    /** Everything ended well on real clusters. */
+    /** The run on real clusters succeeded. */
     DONE("Done"),
-    /** The order of things was right; a check that decides was only assumed. */
+    /** The pipeline's flow was correct, but a decisive check was only assumed. */
     FLOW_ONLY("Flow only"),
-    /** Everything ended well in a rehearsal, but no release changed a cluster. */
+    /** The rehearsal succeeded, but no release changed a cluster. */
     NOTHING_RELEASED("Nothing released"),
-    /** A person would have to act: paused, or a cluster out of reach. */
+    /** A user needs to act, because a release is paused or a cluster is unreachable. */
     OPEN("Open"),
-    /** A step refused what it was asked for, before anything was changed. */
+    /** A step rejected its input before anything was changed. */
     REFUSED("Refused"),
-    /** Aborted, not approved, or out of time. */
+    /** The run was aborted, was not approved, or timed out. */
     STOPPED("Stopped"),
     /** The release or the pipeline failed. */
     FAILED("Failed"),
-    /** An invariant did not hold: a fault of Grey Release itself. */
+    /** An invariant was violated, which indicates a bug in Grey Release itself. */
     BROKEN("Broken rule");
 
     private static final String RAN_ALREADY = "Every cluster already ran the version, so no batch was rehearsed.";
@@ -36,12 +36,15 @@ public enum TraceVerdict {
         this.title = title;
     }
 
-    /** The word for people. */
+    /** The display name. */
     public String title() {
         return title;
     }
 
-    /** The worst that is true of {@code trace}: open before failed, for an open release needs a person now. */
+    /**
+     * Returns the most severe verdict that applies. OPEN ranks above FAILED, because an open release needs immediate
+     * action.
+     */
     static TraceVerdict of(Trace trace) {
         if (!trace.violations().isEmpty()) {
             return BROKEN;
@@ -56,7 +59,7 @@ public enum TraceVerdict {
         }
         return switch (trace.result()) {
             case "SUCCESS" -> {
-                // a pipeline may catch the failure of its release, and succeed
+                // A pipeline may catch the failure of its release and still succeed.
                 boolean everywhere = last(trace).stream().allMatch(Result.RELEASED::equals);
                 yield !everywhere ? FAILED : trace.rehearsed() ? ofPassedRehearsal(trace) : DONE;
             }
@@ -78,7 +81,8 @@ public enum TraceVerdict {
     }
 
     /**
-     * Whether a check, a file, a change of a cluster or, where nothing is released here, all the work was only assumed.
+     * Whether a check, a file or a change of a cluster was only assumed. If the run has no release, any assumed work
+     * counts.
      */
     private static boolean onlyAssumed(Trace trace) {
         return trace.checks().stream().anyMatch(CheckRun::flowOnly)
@@ -165,7 +169,7 @@ public enum TraceVerdict {
                 .collect(Collectors.collectingAndThen(Collectors.toList(), Enumerations::words));
     }
 
-    /** How the last release ended that changed an app in a cluster, for each of them. */
+    /** For each app and cluster, the result of the last release that changed it. */
     private static List<Result> last(Trace trace) {
         Map<String, Result> last = new LinkedHashMap<>();
         trace.outcomes()
@@ -176,7 +180,7 @@ public enum TraceVerdict {
         return List.copyOf(last.values());
     }
 
-    /** Where the clusters are after a run that did not succeed. */
+    /** Describes the state of the clusters after a run that did not succeed. */
     private static String ended(Trace trace) {
         List<Result> results = last(trace);
         boolean some = results.contains(Result.RELEASED);

@@ -23,7 +23,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Each violation is made by hand, as a broken engine would make it; and the right way is none. */
+/**
+ * Each test makes the writes of a faulty engine by hand and expects a violation, or makes the correct writes and
+ * expects none.
+ */
 class InvariantsTest {
     private static final String US = "grey-release";
     private final VirtualTime time = new VirtualTime();

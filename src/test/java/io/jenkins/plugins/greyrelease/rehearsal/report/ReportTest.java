@@ -38,7 +38,7 @@ import org.xml.sax.InputSource;
 
 class ReportTest {
 
-    /** The page without its script and style, which are not XML. */
+    /** Parses the page without its script and style sheet, which are not valid XML. */
     private static Document parsed(Trace trace) throws Exception {
         String page = Report.html(trace)
                 .replaceAll("(?s)<script>.*?</script>", "")
@@ -163,7 +163,7 @@ class ReportTest {
         assertThat(all(page, "h1")).hasSize(1);
     }
 
-    /** Jenkins serves files of builds with a policy that allows no styles inside a page. */
+    /** Jenkins serves build artifacts with a Content-Security-Policy that blocks inline styles. */
     @Test
     void drawingsAndWordsAreThereWithoutStyles() throws Exception {
         Document page = parsed(SampleTraces.broken());

@@ -34,7 +34,7 @@ class LoadFileTest {
         assertThatThrownBy(() -> LoadFile.read("trace.csv", "# nothing")).hasMessageContaining("no line of load");
     }
 
-    /** Each is the file {@code 0,cart,600} and {@code 10m,cart,1800.5}. */
+    /** Each input encodes the rows {@code 0,cart,600} and {@code 10m,cart,1800.5}. */
     @ParameterizedTest
     @ValueSource(
             strings = {

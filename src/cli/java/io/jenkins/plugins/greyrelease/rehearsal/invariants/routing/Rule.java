@@ -6,11 +6,11 @@ import java.util.List;
 /**
  * One rule of a route.
  *
- * @param kind of the route, such as {@code HTTPRoute}
- * @param route name of the route
- * @param name of the rule; empty if it has none
+ * @param kind the kind of the route, such as {@code HTTPRoute}
+ * @param route the name of the route
+ * @param name the name of the rule; empty if it has none
  * @param settings filters, timeouts and all other fields, apart from name, matches and destinations
- * @param destinations those that receive requests, so none with weight 0
+ * @param destinations the backends that receive requests, which excludes those with weight 0
  */
 public record Rule(String kind, String route, String name, JsonNode settings, List<Destination> destinations) {
 

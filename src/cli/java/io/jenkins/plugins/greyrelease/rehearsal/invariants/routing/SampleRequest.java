@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /**
  * A request that is derived from the matches of routes.
  *
- * @param listener where it arrives
+ * @param listener the listener at which the request arrives
  * @param attributes host, path, headers and so on
  */
 public record SampleRequest(String listener, Map<String, String> attributes) {

@@ -24,7 +24,7 @@ class RoutingTableTest {
 
     private final List<ParsedRoute> routes = new ArrayList<>();
 
-    /** Each route is younger than the one before. */
+    /** Adds a route that is newer than all routes added before it. */
     private void route(String kind, String spec) {
         JsonNode json = Serialization.unmarshal("---\n" + spec, JsonNode.class);
         routes.add(new ParsedRoute(kind, "shop", "route-" + (9 - routes.size()), "time " + routes.size(), json));
