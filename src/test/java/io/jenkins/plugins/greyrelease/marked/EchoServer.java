@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The worst of all servers, on loopback: whatever it is asked, it answers with what it was told in confidence, in every
- * form that servers, proxies and their pages are known to write it in.
+ * A worst-case server on the loopback interface. It echoes the credentials of every request, in every encoding that
+ * servers, proxies and error pages are known to use.
  */
 public final class EchoServer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -27,25 +27,25 @@ public final class EchoServer implements AutoCloseable {
     private volatile Manner manner = Manner.UNAUTHORIZED;
     private volatile String token = "";
 
-    /** How it answers. */
+    /** The kinds of response. */
     public enum Manner {
-        /** 401 with words, and with them where others say how they want to be told. */
+        /** 401 with the credentials in the body and in the {@code WWW-Authenticate} header. */
         UNAUTHORIZED,
-        /** 401 that sends to itself for a token, which it then repeats. */
+        /** 401 that points to this server's token endpoint. The token is then echoed. */
         TOKENS,
-        /** 403 in the JSON of registries, Jira and Kubernetes at once. */
+        /** 403 with a JSON body that matches the error formats of registries, Jira and Kubernetes. */
         FORBIDDEN,
-        /** 400 with a page. */
+        /** 400 with an HTML page. */
         PAGE,
-        /** 200 with words. */
+        /** 200 with plain text. */
         WORDS,
-        /** 200 with JSON that is not what was asked for. */
+        /** 200 with JSON of an unexpected structure. */
         STRANGE,
-        /** 302 to an address with everything in it. */
+        /** 302 to a URL that contains the credentials. */
         ELSEWHERE,
-        /** 500 with words: worth another try. */
+        /** 500 with plain text, which clients may retry. */
         TROUBLE,
-        /** The beginning of an answer, with words, and then nothing: also worth another try. */
+        /** A truncated plain text response, which clients may retry. */
         CUT
     }
 
@@ -55,22 +55,22 @@ public final class EchoServer implements AutoCloseable {
         server.start();
     }
 
-    /** How it answers from now on. */
+    /** Sets the kind of response for later requests. */
     public void answer(Manner how) {
         manner = how;
     }
 
-    /** @param given what it gives to those that come for a token */
+    /** @param given the token that the token endpoint returns */
     public void gives(String given) {
         token = given;
     }
 
-    /** Its host and port. */
+    /** The server's host and port. */
     public String place() {
         return "127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** How many requests said who sends them. */
+    /** The number of requests that had an {@code Authorization} header. */
     public int told() {
         return told.get();
     }

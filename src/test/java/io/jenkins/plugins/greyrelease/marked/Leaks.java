@@ -17,9 +17,10 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Looks for marked secrets wherever something is said or kept, and tells where they were found.
+ * Searches output and stored data for marked secrets, and reports where they were found.
  *
- * <p>Does not look into encrypted or otherwise compressed data, nor for a secret in capital letters of Base64.
+ * <p>Does not search encrypted data, data compressed with anything but gzip, or Base64 that was converted to upper
+ * case.
  */
 public final class Leaks {
     private final Marks marks;
@@ -30,14 +31,14 @@ public final class Leaks {
         this.marks = marks;
     }
 
-    /** Looks into a text. */
+    /** Searches a string. */
     public Leaks in(String where, String text) {
         looked += text.length();
         marks.in(text).forEach(each -> found.add(where + ": " + each));
         return this;
     }
 
-    /** Looks into an exception: its words, those of all it came from and of what was put aside, and its trace. */
+    /** Searches an exception: its messages, those of its causes and suppressed exceptions, and its stack trace. */
     public Leaks in(String where, Throwable thrown) {
         walk(where, thrown, Collections.newSetFromMap(new IdentityHashMap<>()));
         StringWriter trace = new StringWriter();
@@ -45,7 +46,7 @@ public final class Leaks {
         return in(where + ", trace", trace.toString());
     }
 
-    /** Looks into the names and contents of all files of a folder but these. */
+    /** Searches the names and contents of all files in a directory, except for the contents of the given files. */
     public Leaks in(Path folder, Set<String> but) {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted().toList()) {
@@ -82,12 +83,12 @@ public final class Leaks {
         }
     }
 
-    /** Where secrets were found, and in what form. */
+    /** The location and encoding of each secret that was found. */
     public List<String> found() {
         return found.stream().distinct().toList();
     }
 
-    /** How many characters were looked at. */
+    /** The number of characters searched. */
     public long looked() {
         return looked;
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** Plants a secret wherever one could be, and looks whether it is found. */
+/** Plants a secret in every possible location and checks that it is found. */
 class LeaksTest {
     private static final long SEED = 7;
 

@@ -12,9 +12,9 @@ import java.util.Random;
 import java.util.regex.Pattern;
 
 /**
- * Secrets that can be told anywhere: each begins and ends with a sign that nothing else has in it, so that a piece of
- * one is found as well as all of it, whatever was done to the characters between. The same seed draws the same.
- * Thread-safe.
+ * Generates test secrets that can be recognized anywhere. Each starts and ends with a unique marker, so that a fragment
+ * is found as well as the whole secret, however the characters in between were escaped. The same seed gives the same
+ * secrets. Thread-safe.
  */
 public final class Marks {
     private static final String DRAWN = "abcdefghijkmnpqrstuvwxyz23456789";
@@ -25,7 +25,7 @@ public final class Marks {
     private final Map<String, String> values = new LinkedHashMap<>();
     private final List<Form> forms;
 
-    /** How the sign may look, and what one calls that. */
+    /** One encoding of the marker, with its name for reports. */
     record Form(String name, String text, boolean anyCase) {}
 
     public Marks(long seed) {
@@ -35,22 +35,22 @@ public final class Marks {
         this.forms = forms(sign);
     }
 
-    /** One without characters that a header would not take. */
+    /** Returns a secret that is valid in an HTTP header. */
     public synchronized String token(String what) {
         return values.computeIfAbsent(what, name -> sign + "." + values.size() + "-" + sign);
     }
 
-    /** One with characters that are written otherwise in addresses, JSON and pages. */
+    /** Returns a secret with characters that are escaped in URLs, JSON and HTML. */
     public synchronized String password(String what) {
         return values.computeIfAbsent(what, name -> sign + "/+ \"<&'\\%41ü" + values.size() + "=" + sign);
     }
 
-    /** All that were drawn, by what they are. */
+    /** All generated secrets, by description. */
     public synchronized Map<String, String> all() {
         return Map.copyOf(values);
     }
 
-    /** Where the sign is in a text; what is shown around it has no more than a name in its place. */
+    /** Finds the marker in a string. Each result is an excerpt in which the marker is replaced by a placeholder. */
     List<String> in(String text) {
         List<String> found = new ArrayList<>();
         String small = text.toLowerCase(Locale.ROOT);
@@ -89,12 +89,15 @@ public final class Marks {
         return List.copyOf(forms);
     }
 
-    /** The digits of Base64 that depend on these bytes alone, where so many bytes stand before them (RFC 4648, 4). */
+    /**
+     * The Base64 digits that depend only on these bytes when the given number of bytes precedes them (RFC 4648, section
+     * 4).
+     */
     private static String coded(byte[] bytes, int before) {
         byte[] moved = new byte[before + bytes.length];
         System.arraycopy(bytes, 0, moved, before, bytes.length);
         String digits = Base64.getEncoder().withoutPadding().encodeToString(moved);
-        // each digit is six bits: 1 byte before takes a digit and a third, 2 bytes take two and two thirds
+        // Each digit holds six bits, so 1 preceding byte takes 1 1/3 digits and 2 bytes take 2 2/3 digits.
         return digits.substring((before * 8 + 5) / 6, moved.length * 8 / 6);
     }
 }

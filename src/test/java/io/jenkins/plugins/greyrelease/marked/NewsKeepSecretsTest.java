@@ -46,7 +46,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Webhooks and tickets are told what happens with secrets that they repeat: none is logged, said or kept. */
+/**
+ * Sends notifications to webhooks and ticket systems that echo their credentials, and checks that no secret is logged,
+ * reported or stored.
+ */
 @ResourceLock("loggers")
 class NewsKeepSecretsTest {
     private static final Marks MARKS = new Marks(20_261_122);
@@ -65,11 +68,11 @@ class NewsKeepSecretsTest {
             "batch 1 failed");
 
     private static EchoServer echo;
-    /** What is said, and what went wrong on a thread of the scheduler: nobody else would hear of it. */
+    /** Collects log lines, including failures on scheduler threads, which would otherwise go unnoticed. */
     private static final BlockingQueue<String> LOG = new LinkedBlockingQueue<>();
 
     private static LiveScheduler threads;
-    /** A time-out of seconds takes minutes in it: what is tested is what is said, and the machine may be busy. */
+    /** Slowed down so that timeouts of seconds take minutes. The tests check messages, and the machine may be busy. */
     private static Scheduler scheduler;
 
     private final Leaks leaks = new Leaks(MARKS);
@@ -201,7 +204,7 @@ class NewsKeepSecretsTest {
         assertThat(leaks.found()).isEmpty();
     }
 
-    /** What is kept of tickets and commits, as it would be written. */
+    /** A store that searches each link for secrets instead of saving it. */
     private final class Kept<L> implements LinkStore<L> {
         @Override
         public void save(L tie) {

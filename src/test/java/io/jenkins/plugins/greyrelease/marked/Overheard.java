@@ -7,7 +7,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
-/** All that is logged while this is open, by whatever logger, down to the finest level. */
+/** Captures the output of all loggers at all levels while it is open. */
 public final class Overheard implements AutoCloseable {
     private static final Logger ROOT = LogManager.getLogManager().getLogger("");
 
@@ -35,16 +35,16 @@ public final class Overheard implements AutoCloseable {
 
         @Override
         public void flush() {
-            // everything is in memory at once
+            // Nothing is buffered.
         }
 
         @Override
         public void close() {
-            // nothing is held open
+            // No resources to release.
         }
     }
 
-    /** What was logged so far. */
+    /** The log output so far. */
     public String heard() {
         synchronized (heard) {
             return heard.toString();

@@ -23,13 +23,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Values that hold a secret, told by the names of their parts, do not say it when they are printed. */
+/** Checks that types with secrets do not print or store them. Secrets are identified by field name. */
 class SecretTypesTest {
-    /** What holds secrets is called so. */
+    /** Matches the names of fields that hold secrets. */
     private static final Pattern SECRET = Pattern.compile(
             "(?i)(.*(token|password|passphrase|secret|authorization)|header|key|kubeconfig|apikey|signature)");
 
-    /** What is called so and holds none: ids of credentials, and keys of other things. */
+    /** Fields that match by name but hold no secret: credentials ids and other kinds of keys. */
     private static final Pattern NONE = Pattern.compile(".*\\.(FleetSpec\\$ServiceSpec\\.webhookSecret"
             + "|(FleetSpec\\$BuildsSpec|BuildsEntry)\\.pullSecret|Ticket\\.key"
             + "|ImageBehaviour\\.secret|(ServiceEntry|SystemEntry|ListenerEntry)\\.\\w+Id)");
@@ -146,7 +146,7 @@ class SecretTypesTest {
         List<String> written = CODE.stream()
                 .filter(type -> Serializable.class.isAssignableFrom(type)
                         || type.getName().startsWith(PACKAGE + "jenkins."))
-                // read from credentials, and kept in memory alone
+                // These are read from credentials and kept only in memory.
                 .filter(type -> !Set.of("ClientCertificate", "RecentSecret").contains(type.getSimpleName()))
                 .flatMap(type -> Arrays.stream(type.getDeclaredFields()))
                 .filter(field -> field.getType() == String.class && !Modifier.isStatic(field.getModifiers()))

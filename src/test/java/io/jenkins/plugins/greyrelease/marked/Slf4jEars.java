@@ -13,7 +13,10 @@ import org.slf4j.helpers.NOPMDCAdapter;
 import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
-/** Where slf4j logs in tests: nowhere, unless somebody {@link Overheard listens}; then every level of every logger. */
+/**
+ * The SLF4J provider for tests. It discards all output unless an {@link Overheard} is open, which captures every level
+ * of every logger.
+ */
 public final class Slf4jEars implements SLF4JServiceProvider {
     private static final List<StringBuilder> EARS = new CopyOnWriteArrayList<>();
 
@@ -50,7 +53,7 @@ public final class Slf4jEars implements SLF4JServiceProvider {
 
     @Override
     public void initialize() {
-        // nothing to prepare
+        // Nothing to initialize.
     }
 
     private static final class Ear extends LegacyAbstractLogger {
