@@ -12,48 +12,48 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The next thing to do in one cluster. A write carries the resourceVersion of the object that was read, so that each is
- * a single call.
+ * The next action in one cluster. A write carries the resourceVersion of the object that was read, so it needs only one
+ * API call.
  */
 public sealed interface RolloutAction {
 
     /** An action that changes the cluster, in one API call; only {@link Together} takes several. */
     sealed interface Write extends RolloutAction {
-        /** In words, for the log: {@code scale canary cart-x7f2 from 1 to 3 (batch 2 of 3)}. */
+        /** Returns a description for the log, such as {@code scale canary cart-x7f2 from 1 to 3 (batch 2 of 3)}. */
         String why();
 
-        /** The same as a message. */
+        /** Returns the description as a message. */
         default Message message() {
             return Message.plain(why());
         }
 
         /**
-         * Whether it must be decided again from a live read just before, because it lowers capacity, deletes, or is a
-         * step of the hand-over.
+         * Whether the write must be confirmed by a live read just before it is sent, because it lowers capacity,
+         * deletes an object, or is part of the hand-over.
          */
         boolean needsLiveRead();
 
-        /** The kind of event that reports it; most writes are {@link ReleaseEvent.Kind#WROTE}. */
+        /** Returns the kind of event that reports the write, usually {@link ReleaseEvent.Kind#WROTE}. */
         default ReleaseEvent.Kind says() {
             return ReleaseEvent.Kind.WROTE;
         }
 
-        /** The calls that it takes. */
+        /** Returns the individual API calls. */
         default List<Write> calls() {
             return List.of(this);
         }
     }
 
     /**
-     * Writes to different objects that are sent side by side. Any of them may fail and any order must be right: whoever
-     * decides next sees which were done.
+     * Concurrent writes to different objects. Any of them may fail, and every order must be safe. The next decision
+     * sees which ones succeeded.
      */
     record Together(List<Write> calls) implements Write {
         public Together {
             calls = List.copyOf(calls);
         }
 
-        /** The action for these writes; empty if there are none. */
+        /** Combines the writes into one action; returns empty if there are none. */
         public static Optional<RolloutAction> of(List<Write> writes) {
             return writes.size() < 2 ? writes.stream().findFirst().map(one -> one) : Optional.of(new Together(writes));
         }
@@ -72,10 +72,7 @@ public sealed interface RolloutAction {
     /** Creates an object. */
     record Create<T extends HasMetadata>(Kind<T> kind, T object, String why, boolean needsLiveRead) implements Write {}
 
-    /**
-     * Makes sure that a ConfigMap is there whose name says its content: creates it, or gives the one that is there the
-     * labels of this one.
-     */
+    /** Ensures that a content-addressed ConfigMap exists: creates it, or updates the labels of the existing one. */
     record Provide(ConfigMap object, String why) implements Write {
         @Override
         public boolean needsLiveRead() {
@@ -84,9 +81,9 @@ public sealed interface RolloutAction {
     }
 
     /**
-     * Changes only those fields of an object that differ between the one that was read and the one that is wanted.
+     * Changes only the fields that differ between the observed and the desired object.
      *
-     * @param last whether the release leaves the object with it as it found it
+     * @param last whether this write restores the object to its state before the release
      */
     record Update<T extends HasMetadata>(
             Kind<T> kind,
@@ -128,10 +125,10 @@ public sealed interface RolloutAction {
             implements Write {}
 
     /**
-     * Nothing to do until something changes.
+     * Waits until something changes.
      *
-     * @param message what it waits for
-     * @param atMost decide again after this long even if nothing changed (a deadline, a soak); zero: no limit
+     * @param message the reason for waiting
+     * @param atMost the time after which to decide again even without a change (a deadline, a soak); zero for no limit
      */
     record Wait(Message message, Duration atMost) implements RolloutAction {
         public Wait(String what, Duration atMost) {
@@ -147,9 +144,9 @@ public sealed interface RolloutAction {
     /**
      * The goal is reached.
      *
-     * @param end what was reached; {@link RolloutGoal.Back} may be answered with {@code NEW} where the hand-over had
-     *     begun, and {@link RolloutGoal.Grow} with {@code OLD} where the cluster was already rolling back
-     * @param message what was reached, for the log
+     * @param end the resulting state. {@link RolloutGoal.Back} may result in {@code NEW} if the hand-over had started,
+     *     and {@link RolloutGoal.Grow} in {@code OLD} if the cluster was already rolling back
+     * @param message a description for the log
      */
     record Reached(End end, Message message) implements RolloutAction {
 
@@ -163,28 +160,30 @@ public sealed interface RolloutAction {
         }
     }
 
-    /** What a cluster has reached. */
+    /** The state that a cluster has reached. */
     enum End {
         /** The cluster is locked; nothing else was done. */
         CLAIMED,
         /** The cluster is locked for a later turn; nothing else was done. */
         RESERVED,
-        /** The release is paused, and the cluster's label says so. */
+        /** The release is paused, and the pause label is set in the cluster. */
         PAUSED,
-        /** All canary pods of the batch serve, and stable has as many fewer. */
+        /** All canary pods of the batch are serving, and stable has been scaled down by the same number. */
         BATCH,
         /** The cluster has ended on the new template; nothing of the release is left in it. */
         NEW,
         /**
-         * The rollback is done here; only the lock is left, until the labels of all clusters say that the release rolls
-         * back.
+         * The rollback is done in this cluster. Only the lock remains, until the labels of all clusters record the
+         * rollback.
          */
         RETURNED,
         /** The cluster is on the old template; nothing of the release is left in it. */
         OLD
     }
 
-    /** The canary failed: pods that do not come up, crash, or turn unready. {@code onFailure} says what follows. */
+    /**
+     * The canary failed: its pods do not start, crash, or become unready. {@code onFailure} determines the reaction.
+     */
     record Failed(Message message) implements RolloutAction {
         public Failed(String why) {
             this(Message.plain(why));
@@ -197,20 +196,20 @@ public sealed interface RolloutAction {
     }
 
     /**
-     * Something that only a person can settle, such as an edit by somebody else: the release pauses here. The next
-     * decision may go on when the cluster's state has changed.
+     * Pauses the release for a problem that only a user can resolve, such as an edit by another client. The next
+     * decision may continue if the cluster's state has changed.
      *
-     * @param code short, fit for a label value
-     * @param why what was found and what the choices are
+     * @param code a short code that is valid as a label value
+     * @param why the problem and the user's options
      */
     record Stop(String code, String why) implements RolloutAction {
-        /** The code of a stop that nothing here can end: another process drives the release. */
+        /** The code of a permanent stop: another process owns the release. */
         public static final String TAKEN_OVER = "taken-over";
 
         /** The code of a stop because the stable Deployment has the labels of another release. */
         public static final String LOCKED = "locked";
 
-        /** {@code holder} drives the app's release in a cluster now. */
+        /** Returns the stop for a release that {@code holder} has taken over in a cluster. */
         public static Stop takenOver(String app, String cluster, String holder) {
             return new Stop(
                     TAKEN_OVER,

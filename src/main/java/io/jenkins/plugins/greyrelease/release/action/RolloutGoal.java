@@ -2,29 +2,29 @@ package io.jenkins.plugins.greyrelease.release.action;
 
 import io.jenkins.plugins.greyrelease.release.state.CheckProgress;
 
-/** What the release wants in one cluster now. */
+/** The current goal of the release in one cluster. */
 public sealed interface RolloutGoal {
 
     /**
      * Whether the labels stay when everything else is done. In a rollback they must stay until the labels of every
-     * other cluster say that the release rolls back: if this process died before, the next one would go forward again.
-     * On the way to the new version they stay until the next cluster is locked: else no label would show the release.
+     * other cluster record the rollback; otherwise the next process would roll forward after a crash. When rolling
+     * forward they stay until the next cluster is locked; otherwise no label would show the release.
      */
     default boolean keepsLock() {
         return false;
     }
 
-    /** A goal without change of the canary; capacity is still restored. */
+    /** A goal that leaves the canary unchanged. Capacity is still restored. */
     sealed interface Still extends RolloutGoal {}
 
     /** Do nothing: it is not this cluster's turn. */
     record Hold() implements Still {}
 
     /**
-     * Pause until a person says how to go on, and write that to the cluster's label.
+     * Pause until a user decides how to continue, and record the pause in the cluster's label.
      *
      * @param label value of {@code ReleaseLabels.PAUSED}
-     * @param check a check that runs continues during a pause, and may pass
+     * @param check the progress of a running check, which continues during a pause and may pass
      */
     record Pause(String label, CheckProgress check) implements Still {
         public Pause(String label) {
@@ -36,12 +36,12 @@ public sealed interface RolloutGoal {
     record Reserve() implements Still {}
 
     /**
-     * Bring the canary to a batch's size and stable down by as many.
+     * Scale the canary up to a batch's size, and stable down by the same number.
      *
      * @param batch number of the wave, which stays the same when the plan is recalculated
-     * @param canary canary pods at its end, cumulative
+     * @param canary the cumulative number of canary pods at the end of the batch
      * @param first whether no earlier wave has changed this cluster
-     * @param check what the check of this batch has achieved
+     * @param check the progress of this batch's check
      */
     record Grow(int batch, int canary, boolean first, CheckProgress check) implements RolloutGoal {
         public Grow(int batch, int canary, boolean first) {
@@ -59,7 +59,7 @@ public sealed interface RolloutGoal {
     }
 
     /**
-     * All batches passed: finish this cluster on its wanted template.
+     * All batches passed: finish this cluster on its target template.
      *
      * @param keepsLock see {@link RolloutGoal#keepsLock}
      */
@@ -69,7 +69,7 @@ public sealed interface RolloutGoal {
         }
     }
 
-    /** Lock this cluster again for its rollback, whose turn comes later. */
+    /** Lock this cluster again so that it can be rolled back later. */
     record Claim() implements RolloutGoal {}
 
     /**

@@ -51,7 +51,7 @@ public class WorkloadEdit {
         return this;
     }
 
-    /** The edited workload. It shares everything that is unchanged with the one that was read. */
+    /** Returns the edited workload, which shares all unchanged parts with the original. */
     public HasMetadata edited() {
         return ObjectShape.with(
                 seen, "metadata", ObjectShape.with(seen.getMetadata(), "labels", new LinkedHashMap<>(labels)));
@@ -62,7 +62,7 @@ public class WorkloadEdit {
         return new RolloutAction.Update<>(kind, seen, edited(), Message.from(why), false, says, false);
     }
 
-    /** A write that must be decided again on a live read. */
+    /** A write that must be confirmed by a live read. */
     public RolloutAction.Update<HasMetadata> writeLive(Object why) {
         return new RolloutAction.Update<>(kind, seen, edited(), Message.from(why), true, says, false);
     }

@@ -1,2 +1,5 @@
-/** What a release wants in one cluster, and the single writes that lead there. Plain values: nothing is sent here. */
+/**
+ * The goals of a release in one cluster, and the individual writes that reach them. This package holds plain values and
+ * makes no API calls.
+ */
 package io.jenkins.plugins.greyrelease.release.action;

@@ -30,13 +30,13 @@ final class ActionWriter {
     private ActionWriter() {}
 
     /**
-     * What came of one call.
+     * The result of one call.
      *
-     * @param object as it is now; empty for a delete, and after a failure
+     * @param object the resulting object; empty for a delete and after a failure
      */
     record Answer(Write write, Optional<HasMetadata> object, Optional<KubeException> failure) {}
 
-    /** Sends the calls of a write side by side, and answers when all are answered. Never fails. */
+    /** Sends the calls of a write concurrently, and completes when all have finished. Never fails. */
     static CompletableFuture<List<Answer>> send(Cluster cluster, Write write) {
         CompletableFuture<List<Answer>> all = CompletableFuture.completedFuture(List.of());
         for (Write call : write.calls()) {
@@ -80,7 +80,7 @@ final class ActionWriter {
                 .thenApply(done -> Optional.empty());
     }
 
-    /** What one call changes: {@code replicaset/cart-x7f2-5d8f}. */
+    /** Returns the object that a call changes, such as {@code replicaset/cart-x7f2-5d8f}. */
     static String target(Write write) {
         if (write instanceof Create<?> create) {
             return create.kind().named(create.object().getMetadata().getName());
@@ -98,7 +98,7 @@ final class ActionWriter {
         return delete.kind().named(delete.name());
     }
 
-    /** An outcome in words, for a status line. */
+    /** Describes an outcome for a status line. */
     static Message words(RolloutAction outcome) {
         if (outcome instanceof RolloutAction.Reached reached) {
             return reached.message();

@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
- * Whether a cluster answers, and whether it accepts writes. Only longer interruptions are reported. Writes are watched
- * separately: an API server whose admission webhooks are dead still answers reads.
+ * Tracks whether a cluster is reachable and accepts writes. Only long outages are reported. Writes are tracked
+ * separately because an API server whose admission webhooks are down still serves reads.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 public final class ClusterReachability {
     public static final Duration PATIENCE = Duration.ofSeconds(30);
-    /** Shorter than {@link #PATIENCE}, so that people are told within half a minute. */
+    /** Shorter than {@link #PATIENCE}, so that users are notified within half a minute. */
     static final Duration WRITES = Duration.ofSeconds(25);
 
-    /** What was reported last. */
+    /** The last reported state. */
     private enum Told {
         WELL,
         SILENT,
@@ -45,7 +45,7 @@ public final class ClusterReachability {
         this.listener = listener;
     }
 
-    /** Whether the cluster was reported as unreachable and does not answer yet. */
+    /** Whether the cluster was reported as unreachable and has not recovered. */
     boolean lost() {
         return told == Told.SILENT;
     }
@@ -59,10 +59,10 @@ public final class ClusterReachability {
         review();
     }
 
-    /** A read was answered. */
+    /** A read succeeded. */
     void answered() {
         if (callsFailSince != null && writeSince != null && told != Told.TAKES_NO_WRITES) {
-            // writes that failed while nothing was answered say nothing about writes: count their time from now on
+            // Write failures during a full outage say nothing about writes in particular, so restart their timer.
             writeSince = scheduler.elapsed();
         }
         callsFailSince = null;
@@ -70,7 +70,7 @@ public final class ClusterReachability {
     }
 
     /**
-     * Called before each try of a write, with its description. The time counts from the first try until
+     * Called before each attempt of a write, with its description. Time is measured from the first attempt until
      * {@link #written}.
      */
     void wants(String what) {
@@ -81,7 +81,7 @@ public final class ClusterReachability {
         review();
     }
 
-    /** Why the last try of a write failed. */
+    /** Records why the last attempt of a write failed. */
     void stopped(KubeException cause) {
         stopped = cause;
     }
@@ -93,7 +93,7 @@ public final class ClusterReachability {
         review();
     }
 
-    /** Since when the caches have no connection, and why. */
+    /** Records since when the informers have been disconnected, and why. */
     void watch(Optional<Duration> failingSince, Optional<KubeException> cause) {
         cause.ifPresent(c -> problem = c.message());
         cachesFailSince = failingSince.orElse(null);

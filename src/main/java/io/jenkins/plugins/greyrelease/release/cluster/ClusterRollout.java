@@ -31,13 +31,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * One cluster of a release. Acquires the Lease when there is something to do, and then runs a
- * {@link RolloutReconciler}.
+ * One cluster of a release. Acquires the Lease when there is work to do, and then runs a {@link RolloutReconciler}.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 public final class ClusterRollout {
-    /** The Lease is polled once per duration, so the Lease of a dead process has been taken over before that. */
+    /**
+     * The Lease is polled once per lease duration, so a dead process's Lease is taken over before this count is
+     * reached.
+     */
     private static final int POLLS_BEFORE_WARNING = 3;
 
     private volatile RolloutContext place;
@@ -68,7 +70,7 @@ public final class ClusterRollout {
     private CompletableFuture<Void> leaseReleased;
 
     private volatile int epoch;
-    /** Gives back the caches that are filled while the Lease is taken. */
+    /** Releases the informers that are prefetched while the Lease is being acquired. */
     private Runnable ahead = () -> {};
 
     /** @param plan value of {@link ReleaseLabels#PLAN} */
@@ -89,9 +91,9 @@ public final class ClusterRollout {
     }
 
     /**
-     * Where the events of a cluster go.
+     * The destination of a cluster's events.
      *
-     * @param listeners returns the listener for the name of a cluster
+     * @param listeners returns the listener for a cluster name
      * @param holdsAnyLease whether the release holds the Lease in one of its clusters
      */
     public record Inbox(Executor serial, Function<String, RolloutListener> listeners, BooleanSupplier holdsAnyLease) {}
@@ -108,7 +110,11 @@ public final class ClusterRollout {
         return revert;
     }
 
-    /** Sets the goal; {@code toOld}: the goal is for the old template. */
+    /**
+     * Sets the goal.
+     *
+     * @param toOld whether the goal refers to the old template
+     */
     public void order(RolloutGoal wanted, boolean toOld) {
         boolean turned = toOld != revert;
         if (wanted.equals(goal) && !turned) {
@@ -117,7 +123,7 @@ public final class ClusterRollout {
         goal = wanted;
         revert = toOld;
         if (place.isSilent()) {
-            // the release is opened again when the cluster answers
+            // The release is reopened when the cluster is reachable again.
             return;
         }
         if (!place.refusal().isEmpty()) {
@@ -165,7 +171,7 @@ public final class ClusterRollout {
             releaseLease();
             RolloutAction done =
                     new RolloutAction.Reached(RolloutAction.End.OLD, spec.app() + " was not touched by this release");
-            // The caller may be in the middle of giving goals to all clusters.
+            // The caller may be in the middle of assigning goals to all clusters.
             serial.execute(() -> listener.settled(goal, done));
         }
     }
@@ -212,7 +218,7 @@ public final class ClusterRollout {
         }
     }
 
-    /** Receives the results for a cluster that preflight refused at first. */
+    /** Receives the results for a cluster that preflight initially rejected. */
     private final class Doorkeeper implements DeferredPreflight.Door {
         @Override
         public void opened(RolloutContext now) {
@@ -250,43 +256,46 @@ public final class ClusterRollout {
         place.unproven().forEach(text -> listener.log(ReleaseEvent.Kind.WARNING, text));
     }
 
-    /** Called when the command in the cluster's label was carried out or refused. */
+    /** Called when the command in the cluster's label was executed or rejected. */
     public void answered(String label) {
         if (driver != null) {
             driver.answered(label);
         }
     }
 
-    /** Tries again what failed, because a person said so. */
+    /** Retries after a failure, at a user's request. */
     public void retry() {
         if (driver != null) {
             driver.retry();
         }
     }
 
-    /** A label selector for the pods of one version; it matches none before they exist. */
+    /** Returns a label selector for the pods of one version. It matches nothing before they exist. */
     public String selector(Track track) {
         return driver == null ? AppInformers.selector(engine.strategy(), place.selector(), "") : driver.selector(track);
     }
 
-    /** Address of a Service over the canary's pods alone; empty if there is none. */
+    /** Returns the address of a Service that selects only the canary pods, or an empty string if there is none. */
     public String preview() {
         return driver == null ? "" : driver.preview();
     }
 
-    /** Pods as last seen; empty if this process has not read the cluster yet. Thread-safe. */
+    /** Returns the last observed pod counts, or empty if this process has not read the cluster yet. Thread-safe. */
     public Optional<PodCounts> pods() {
         RolloutReconciler drives = driver;
         return drives == null ? Optional.empty() : drives.pods();
     }
 
-    /** The share of requests, 0 to 1, that routes send to the new version; null if they say none. Thread-safe. */
+    /**
+     * Returns the share of requests, 0 to 1, that routes send to the new version, or null if they set none.
+     * Thread-safe.
+     */
     public Double routed() {
         RolloutReconciler drives = driver;
         return drives == null ? null : drives.routed();
     }
 
-    /** What happens now, in words. Thread-safe. */
+    /** Returns the human-readable status. Thread-safe. */
     public Message status() {
         RolloutReconciler drives = driver;
         if (drives != null) {
@@ -318,7 +327,7 @@ public final class ClusterRollout {
         return hasWritten || driver != null && driver.hasWritten();
     }
 
-    /** Stops everything here without a write or an event. */
+    /** Stops all activity in this cluster without a write or an event. */
     public void detach() {
         closed = true;
         giveBackCaches();
@@ -333,12 +342,12 @@ public final class ClusterRollout {
         }
     }
 
-    /** Releases the Lease in the middle of the release, if the cluster answers. */
+    /** Releases the Lease in the middle of the release, if the cluster is reachable. */
     public CompletableFuture<Void> giveBack() {
         return lease == null ? CompletableFuture.completedFuture(null) : releaseLease();
     }
 
-    /** Ends the release here and releases the Lease. */
+    /** Ends the release in this cluster and releases the Lease. */
     public CompletableFuture<Void> end() {
         detach();
         return readsConfig() && place.refusal().isEmpty()
@@ -348,7 +357,9 @@ public final class ClusterRollout {
                 : free();
     }
 
-    /** Whether earlier configurations may be left behind: any release may push one out of the app's history. */
+    /**
+     * Whether obsolete ConfigMaps may exist. Any release may push a configuration out of the app's revision history.
+     */
     private boolean readsConfig() {
         return spec.change().config().isPresent()
                 || Stream.of(place.old(), place.fresh())
@@ -407,8 +418,8 @@ public final class ClusterRollout {
     }
 
     /**
-     * Reads the previous process's epoch. This process takes the next number, and the first write puts it into the
-     * label.
+     * Reads the previous process's epoch. This process takes the next number, and its first write stores that number in
+     * the label.
      */
     private void readEpoch() {
         place.cluster()
@@ -434,7 +445,7 @@ public final class ClusterRollout {
 
     private void start(Optional<HasMetadata> stable) {
         if (stable.filter(each -> Workloads.isLockedByOther(each, release)).isPresent()) {
-            // No call of driving(): it opens the record, and would replace the request that resumes the other release.
+            // Do not call driving(): it opens the record, and would replace the request that resumes the other release.
             lockout.start();
         } else {
             listener.driving();

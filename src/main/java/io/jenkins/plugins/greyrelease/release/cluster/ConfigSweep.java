@@ -27,12 +27,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deletes the ConfigMaps of earlier configurations of an app, once no workload and no revision of the namespace
- * names them: then neither a pod nor a rollback needs them.
+ * Deletes the ConfigMaps of an app's earlier configurations once no workload or revision in the namespace references
+ * them, so neither a pod nor a rollback needs them.
  *
- * <p>The ConfigMaps are read first, then whether the app is locked. A release writes its ConfigMap after it has locked
- * the app, with a label that changes its resourceVersion: so one that begins meanwhile is either seen, or makes the
- * delete fail.
+ * <p>The ConfigMaps are read before the app's lock. A release writes its ConfigMap after locking the app, with a label
+ * that changes the resourceVersion. A concurrent release is therefore either detected or makes the delete fail.
  */
 final class ConfigSweep {
     private static final AdminLog LOG = new AdminLog(ConfigSweep.class);
@@ -49,7 +48,7 @@ final class ConfigSweep {
         this.app = spec.app();
     }
 
-    /** Never fails: what could not be deleted is left to the next release with a configuration. */
+    /** Never fails. ConfigMaps that could not be deleted are left to the next release with a configuration. */
     CompletableFuture<Void> run() {
         return cluster.list(Kind.CONFIG_MAP, namespace, Selector.of(Map.of(ReleaseLabels.CONFIG, app)))
                 .thenCompose(maps -> cluster.list(strategy.kind(), namespace, Selector.EVERYTHING)
@@ -67,7 +66,7 @@ final class ConfigSweep {
                 });
     }
 
-    /** Those that nothing names; none while a release is under way, or where the app is gone. */
+    /** Returns the unreferenced ConfigMaps; none if a release is in progress or the app is gone. */
     private List<ConfigMap> unneeded(
             List<ConfigMap> maps, List<HasMetadata> workloads, List<WorkloadRevision> revisions) {
         boolean free = workloads.stream()
@@ -101,7 +100,7 @@ final class ConfigSweep {
                             "delete configmap/" + map.getMetadata().getName(),
                             failure);
                     if (cause.reason() == Reason.NOT_FOUND || cause.reason() == Reason.CONFLICT) {
-                        // gone already, or a release that began meanwhile needs it
+                        // Already deleted, or needed by a release that has started since.
                         return null;
                     }
                     throw cause;

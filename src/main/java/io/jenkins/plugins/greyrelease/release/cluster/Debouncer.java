@@ -7,10 +7,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs one reconciliation at once, and one more for all events that come soon after: when a pod gets ready, its
- * ReplicaSet, its Deployment and its endpoints change within some 20 ms.
+ * Runs one reconciliation immediately, and one more for all events that follow shortly after. When a pod becomes ready,
+ * its ReplicaSet, Deployment and endpoints change within about 20 ms.
  *
- * <p>Threads: may be called on any thread; the reconciliation runs on the executor.
+ * <p>May be called on any thread; the reconciliation runs on the executor.
  */
 final class Debouncer implements Runnable {
     private static final Duration WINDOW = Duration.ofMillis(25);
@@ -22,7 +22,7 @@ final class Debouncer implements Runnable {
     private volatile Duration last = WINDOW.negated();
     private volatile boolean always;
 
-    /** @param look returns false if it had nothing to decide from; the next one need not wait then */
+    /** @param look returns false if it had no data to decide from, in which case the next run is not delayed */
     Debouncer(Scheduler scheduler, Executor executor, BooleanSupplier look) {
         this.scheduler = scheduler;
         this.executor = executor;
@@ -30,8 +30,8 @@ final class Debouncer implements Runnable {
     }
 
     /**
-     * Whether to look at each event without delay. In a hand-over they come one by one, and the release waits for each
-     * of them.
+     * Sets whether to reconcile on each event without delay. During a hand-over, events arrive one by one and the
+     * release waits for each.
      */
     void always(boolean now) {
         always = now;

@@ -18,10 +18,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Repeats preflight in a cluster that refused the release while it was under way elsewhere: from the cluster's turn on,
- * until the release may begin there.
+ * Repeats preflight in a cluster that rejected a release already in progress elsewhere. Retries from the cluster's turn
+ * until the release can start there.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class DeferredPreflight {
     private static final Duration AGAIN = Duration.ofSeconds(60);
@@ -32,17 +32,17 @@ final class DeferredPreflight {
     private final ProcessContext engine;
     private final Executor serial;
     private final Door door;
-    /** Counts the goals: an answer for an earlier one is ignored. */
+    /** Incremented for each goal, so that responses for an earlier goal are ignored. */
     private int asked;
 
     private Scheduler.Timer timer;
 
     /** Receives the results. */
     interface Door {
-        /** The release may begin there, or has nothing to do. */
+        /** The release may start in the cluster, or has nothing to do. */
         void opened(RolloutContext place);
 
-        /** The release cannot begin there, or need not. */
+        /** The release cannot start in the cluster, or does not need to. */
         void settled(RolloutAction move);
     }
 
@@ -62,7 +62,7 @@ final class DeferredPreflight {
         if (goal instanceof RolloutGoal.Back || goal instanceof RolloutGoal.Claim) {
             rollBack(goal);
         } else if (!(goal instanceof RolloutGoal.Hold)) {
-            // this also asks a registry again that did not have the image
+            // This also rechecks a registry that did not have the image.
             ask(
                     engine.strategy().preflight(place.member(), spec, release, engine.supply(), engine.traffic()),
                     "preflight",
@@ -71,7 +71,7 @@ final class DeferredPreflight {
         }
     }
 
-    /** Stops asking. */
+    /** Stops retrying. */
     void close() {
         asked++;
         if (timer != null) {
@@ -80,7 +80,7 @@ final class DeferredPreflight {
         }
     }
 
-    /** This process has written nothing here, so a rollback does not wait for the cluster if it does not answer. */
+    /** This process has written nothing in the cluster, so a rollback does not wait if it is unreachable. */
     private void rollBack(RolloutGoal goal) {
         ask(
                 engine.strategy().find(place.cluster(), spec.namespace(), spec.app()),

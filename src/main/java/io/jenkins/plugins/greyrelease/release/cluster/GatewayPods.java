@@ -24,9 +24,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Finds the pods of a Gateway, by the Service in front of them. It is in the Gateway's namespace, and either has the
- * label that the Gateway API asks of Services which a controller makes for a Gateway (GEP-1762), or one of the
- * addresses in the Gateway's status.
+ * Finds the pods of a Gateway through the Service in front of them. That Service is in the Gateway's namespace, and has
+ * either the label that the Gateway API requires on controller-generated Services (GEP-1762) or one of the addresses in
+ * the Gateway's status.
  */
 final class GatewayPods {
     private static final String LABEL = "gateway.networking.k8s.io/gateway-name";
@@ -38,10 +38,10 @@ final class GatewayPods {
         this.cluster = cluster;
     }
 
-    /** A pod that serves, and the port to which requests for the Gateway's first HTTP listener go. */
+    /** A serving pod, and its port for the Gateway's first HTTP listener. */
     record Listening(String namespace, String pod, int port) {}
 
-    /** None where no Service is found, or the Gateway has TLS only. */
+    /** Returns no pods if no Service is found or the Gateway has only TLS listeners. */
     CompletableFuture<List<Listening>> of(GatewayName name) {
         return cluster.get(Kind.GATEWAY, name.namespace(), name.name())
                 .thenCombine(
@@ -99,7 +99,10 @@ final class GatewayPods {
         return all;
     }
 
-    /** The Service's port for the first HTTP listener; that may also name the port of the pods. */
+    /**
+     * Returns the Service port for the first HTTP listener. The listener's port may match either the port or the target
+     * port.
+     */
     private static Optional<ServicePort> port(Service service, GenericKubernetesResource gateway) {
         List<Map<String, Object>> listeners = gateway.get("spec", "listeners");
         return Optional.ofNullable(listeners).stream()

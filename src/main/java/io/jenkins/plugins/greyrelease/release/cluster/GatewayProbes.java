@@ -17,15 +17,16 @@ import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 /**
- * Asks the pods of gateways which form of the routes they follow, until all follow the newest one. It tries for
- * {@link #PATIENCE} where none tells, and not again where there are no such pods or the account may not ask.
+ * Polls gateway pods for the version of the routes that they have applied, until all have applied the newest. Gives up
+ * after {@link #PATIENCE} if no pod reports a version, and does not retry if there are no such pods or the request is
+ * forbidden.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class GatewayProbes {
     private static final Duration FIRST = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofSeconds(2);
-    /** As long as a release waits where it cannot ask. */
+    /** Equals the fixed wait that a release uses if it cannot probe. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final Cluster cluster;
@@ -36,7 +37,7 @@ final class GatewayProbes {
     private Map<String, RouteProbe> wanted = Map.of();
     private boolean forbidden;
 
-    /** @param news called when pods answer otherwise than before */
+    /** @param news called when the pods' responses change */
     GatewayProbes(Cluster cluster, Scheduler scheduler, Executor serial, Runnable news) {
         this.cluster = cluster;
         this.scheduler = scheduler;
@@ -44,12 +45,12 @@ final class GatewayProbes {
         this.news = news;
     }
 
-    /** What was heard last of the gateways of each route. */
+    /** Returns the latest responses of the gateway pods, by route. */
     Map<String, List<String>> heard() {
         return Map.copyOf(heard);
     }
 
-    /** Takes note of the routes as they are. */
+    /** Sets the current routes, and starts probing those that have changed. */
     void note(Collection<RouteProbe> probes) {
         Map<String, RouteProbe> before = wanted;
         wanted = probes.stream().collect(Collectors.toMap(RouteProbe::route, probe -> probe));
@@ -105,7 +106,7 @@ final class GatewayProbes {
                         .toList()));
     }
 
-    /** The epoch that the pod follows; empty if it does not tell. */
+    /** Returns the epoch that the pod has applied, or an empty string if it reports none. */
     private CompletableFuture<String> answer(RouteProbe probe, GatewayPods.Listening pod) {
         return cluster.redirect(probe.request(pod.namespace(), pod.pod(), pod.port()))
                 .handle((location, failure) -> {

@@ -20,14 +20,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
 /**
- * Deletes the Lease of an app whose release has ended: this process's own, or one left by a process that died between
- * its last write and releasing the Lease. Another holder's Lease is first watched for its whole duration, to see
- * whether that holder still renews it.
+ * Deletes the Lease of an app whose release has ended. The Lease is either this process's own or was left by a process
+ * that died between its last write and releasing it. Another holder's Lease is first watched for its whole duration, to
+ * see whether that holder still renews it.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 public final class LeaseCleanup {
-    /** Most tries are 5 to 10 s apart: enough for an outage of about ten minutes. */
+    /** Most attempts are 5 to 10 s apart, which covers an outage of about ten minutes. */
     private static final int TRIES = 90;
 
     private final LeaseKeeper.Place place;
@@ -40,8 +40,8 @@ public final class LeaseCleanup {
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
     private int triesLeft = TRIES;
     /**
-     * Whether another holder's Lease was renewed once while we watched. One renewal may be a late write of a process
-     * that has died since.
+     * Whether another holder's Lease was renewed once while being watched. A single renewal may be a late write of a
+     * process that has since died.
      */
     private boolean renewed;
 
@@ -65,8 +65,8 @@ public final class LeaseCleanup {
     }
 
     /**
-     * Deletes Leases of dead processes whose release never locked the app, in clusters that answer at once. The future
-     * never fails.
+     * Deletes the Leases of dead processes whose release never locked the app. Gives up quickly on unreachable
+     * clusters. The future never fails.
      */
     public static CompletableFuture<Void> sweep(ReleaseSpec spec, ProcessContext engine, Executor serial) {
         CompletableFuture<?>[] all = spec.clusters().stream()
@@ -82,20 +82,17 @@ public final class LeaseCleanup {
     }
 
     /**
-     * Deletes the Lease if its holder is done or dead. Call it once. The future never fails: a Lease that could not be
-     * deleted expires, and only delays the next release until then.
+     * Deletes the Lease if its holder has finished or died. Call only once. The future never fails: a Lease that could
+     * not be deleted only delays the next release until it expires.
      *
-     * @param ours whether a holder's work has ended
+     * @param ours tests whether a holder's work has ended
      */
     CompletableFuture<Void> clear(Predicate<String> ours) {
         look(ours, "");
         return gone;
     }
 
-    /**
-     * @param unchanged the resourceVersion that another holder's Lease had one duration ago; empty if it was not read
-     *     yet
-     */
+    /** @param unchanged the resourceVersion of another holder's Lease one lease duration ago; empty if not read yet */
     private void look(Predicate<String> ours, String unchanged) {
         triesLeft--;
         cluster.get(Kind.LEASE, namespace, name)

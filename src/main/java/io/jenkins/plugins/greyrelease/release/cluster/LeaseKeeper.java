@@ -26,25 +26,26 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Acquires and renews a Lease, such as the one that says which process drives an app's release in a cluster. It takes
- * over another holder's Lease only after that did not change for its whole duration, measured with this process's
- * monotonic clock: wall clocks do not matter. It need not wait where {@link ProcessProof} says that the holder died.
+ * Acquires and renews a Lease, such as the one that identifies the owner of an app's release in a cluster. Takes over
+ * another holder's Lease only after it has been unchanged for its whole duration. That time is measured with the local
+ * monotonic clock, so clock skew does not matter. The wait is skipped if {@link ProcessProof} shows that the holder has
+ * died.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 public final class LeaseKeeper {
-    /** Annotation of a Lease: how to prove that its holder has ended, and which holder that is. */
+    /** The Lease annotation that holds the holder's identity and the mark used to prove that its process has ended. */
     private static final String PROCESS = "grey-release/process";
 
-    /** The start of a holder's identity if a failover holds the Lease of an app. */
+    /** The prefix of the holder identity when a failover holds an app's Lease. */
     public static final String FAILOVER_HOLDER = "failover-";
 
     static final Duration DURATION = Duration.ofSeconds(30);
     private static final Duration RENEW_EVERY = Duration.ofSeconds(10);
     /**
-     * The Lease's duration is at least this many times what its last renewal took. For two thirds of it the Lease is
-     * {@link #fresh}: long enough for the next renewal, and for a write that takes as long to arrive before the Lease
-     * expires.
+     * The minimum ratio of the lease duration to the latency of the last renewal. The Lease is {@link #fresh} for two
+     * thirds of its duration. That leaves time for the next renewal, and for an equally slow write to arrive before the
+     * Lease expires.
      */
     private static final int DURATIONS_PER_WRITE = 4;
 
@@ -93,10 +94,10 @@ public final class LeaseKeeper {
     }
 
     /**
-     * Which lease.
+     * Identifies a Lease and this process as its holder.
      *
-     * @param holder identifies the process; different for each start of it
-     * @param proof tells whether another holder's process has ended
+     * @param holder identifies the process; differs after each restart
+     * @param proof determines whether another holder's process has ended
      */
     public record Place(Cluster cluster, String namespace, String name, String holder, ProcessProof proof) {
 
@@ -105,13 +106,16 @@ public final class LeaseKeeper {
             this(cluster, namespace, name, holder, ProcessProof.NONE);
         }
 
-        /** This process's own mark and the holder: whoever takes the Lease over may leave the annotation as it is. */
+        /**
+         * Combines this process's mark with the holder, because a client that takes the Lease over may leave the
+         * annotation unchanged.
+         */
         private Map<String, String> annotations() {
             return proof.mark().isEmpty() ? Map.of() : Map.of(PROCESS, proof.mark() + " " + holder);
         }
     }
 
-    /** Whether it is proven that the process of the Lease's holder has ended. */
+    /** Whether the process that holds the Lease has provably ended. */
     public static boolean isLeftBehind(Lease lease, ProcessProof proof) {
         Map<String, String> annotations = lease.getMetadata().getAnnotations();
         String mark = annotations == null ? "" : annotations.getOrDefault(PROCESS, "");
@@ -120,20 +124,20 @@ public final class LeaseKeeper {
     }
 
     /**
-     * Acquires the Lease, however long that takes. Completes when it is held.
+     * Acquires the Lease without a timeout. Completes when the Lease is held.
      *
-     * @param listener is called when the Lease is lost or renewed, or somebody else holds it
-     * @param trouble is called with each failed call
+     * @param listener called when the Lease is lost, renewed, or found to have another holder
+     * @param trouble called for each failed call
      */
     public CompletableFuture<Void> acquire(Runnable listener, Consumer<KubeException> trouble) {
         onChange = listener;
         onTrouble = trouble;
-        // mostly there is none, and to ask for it first would take as long again
+        // The Lease usually does not exist, so reading it first would double the latency.
         create();
         return acquired;
     }
 
-    /** Reads another holder's Lease at this interval, and not only when it may have expired. */
+    /** Polls another holder's Lease at this interval, instead of only when it may have expired. */
     public LeaseKeeper polling(Duration interval) {
         pollInterval = Optional.of(interval);
         return this;
@@ -144,7 +148,7 @@ public final class LeaseKeeper {
         return held == null && watched != null && !lost;
     }
 
-    /** Whether it was renewed recently enough for a write. */
+    /** Whether the Lease was renewed recently enough to permit a write. */
     public boolean fresh() {
         return held != null
                 && !lost
@@ -160,13 +164,13 @@ public final class LeaseKeeper {
         return lost;
     }
 
-    /** The other holder that was last seen; empty if none. */
+    /** Returns the last observed other holder, or an empty string if there is none. */
     public String other() {
         Lease seen = watched;
         return seen == null ? "" : Objects.toString(seen.getSpec().getHolderIdentity(), "");
     }
 
-    /** Renews now; {@code onChange} follows. */
+    /** Renews the Lease now, and then calls {@code onChange}. */
     void renew() {
         cancel();
         if (stopped || lost || held == null || writing) {
@@ -181,7 +185,7 @@ public final class LeaseKeeper {
         write(cluster.update(Kind.LEASE, held, renewed, WriteOptions.FOR_REAL));
     }
 
-    /** Stops renewing and says nothing. */
+    /** Stops renewing without notifying the listener. */
     public void detach() {
         stopped = true;
         cancel();
@@ -248,7 +252,7 @@ public final class LeaseKeeper {
         }
     }
 
-    /** Whether the Lease did not change for its whole duration while we watched it. */
+    /** Whether the Lease has been observed unchanged for its whole duration. */
     private boolean expired(Lease lease) {
         boolean same = watched != null
                 && watched.getMetadata()
@@ -289,7 +293,7 @@ public final class LeaseKeeper {
         write(cluster.create(Kind.LEASE, first, WriteOptions.FOR_REAL));
     }
 
-    /** @param call just sent */
+    /** @param call a request that has just been sent */
     private void write(CompletableFuture<Lease> call) {
         Duration sentAt = scheduler.elapsed();
         writing = true;

@@ -15,13 +15,14 @@ import java.util.concurrent.Executor;
 import java.util.logging.Level;
 
 /**
- * Waits while another process holds the Lease that a release needs in a cluster, for example because two releases began
- * at once and both found the cluster free. Finds out what the other one releases, and reports it once.
+ * Waits while another process holds the Lease that a release needs in a cluster, for example because two releases
+ * started simultaneously and both found the cluster free. Determines what the other process is releasing, and reports
+ * it once.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class LeaseWait {
-    /** How often to read the labels: the other release writes them soon after it got the Lease. */
+    /** The interval for reading the labels, which the other release writes soon after acquiring the Lease. */
     private static final Duration AGAIN = Duration.ofSeconds(2);
 
     private static final AdminLog LOG = new AdminLog(LeaseWait.class);
@@ -54,9 +55,10 @@ final class LeaseWait {
     }
 
     /**
-     * Another process holds the Lease.
+     * Called when another process holds the Lease.
      *
-     * @param mayWait false if this release holds a Lease elsewhere, which an identical release may be waiting for
+     * @param mayWait false if this release holds a Lease in another cluster, which an identical release may be waiting
+     *     for
      */
     void seen(String holder, boolean mayWait) {
         this.mayWait = mayWait;
@@ -71,9 +73,9 @@ final class LeaseWait {
     }
 
     /**
-     * This process has got the Lease.
+     * Called when this process has acquired the Lease.
      *
-     * @param before who held it while this process waited; empty: nobody
+     * @param before the holder while this process waited; empty if there was none
      */
     void end(String before) {
         LOG.line(
@@ -121,7 +123,7 @@ final class LeaseWait {
                 || mayWait
                         && PlanBinding.named(Workloads.label(stable, ReleaseLabels.PLAN), spec)
                                 .isPresent()) {
-            asks = other.equals(release); // otherwise check again, because mayWait can change
+            asks = other.equals(release); // otherwise recheck: mayWait can change
             if (announced) {
                 return;
             }

@@ -6,22 +6,22 @@ import io.jenkins.plugins.greyrelease.release.workload.WorkloadStrategy;
 import java.util.Optional;
 
 /**
- * The ConfigMap that the new version reads. It is written when the cluster is locked and before the canary is created,
- * so that no pod misses it and no other release sweeps it away. Whether that was done only this process knows: the next
- * one that is to create the canary writes it again, which changes nothing where it is there.
+ * The ConfigMap that the new version reads. It is written after the cluster is locked and before the canary is created,
+ * so that no pod starts without it and no other release deletes it. Only this process knows whether it has been
+ * written. Another process that creates the canary writes it again, which is idempotent.
  */
 final class NewConfigMap {
     private final WorkloadStrategy strategy;
     private final Optional<ConfigMap> map;
     private boolean written;
 
-    /** @param map empty: the release brings no configuration, or takes one back */
+    /** @param map empty if the release has no configuration or is rolling one back */
     NewConfigMap(WorkloadStrategy strategy, Optional<ConfigMap> map) {
         this.strategy = strategy;
         this.map = map;
     }
 
-    /** This action, or the one that has to come first. */
+    /** Returns the given action, or the ConfigMap write if that must come first. */
     RolloutAction before(RolloutAction next) {
         if (written || map.isEmpty() || !strategy.introducesTemplate(next)) {
             return next;

@@ -9,21 +9,21 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The time of the last progress: a write, one more pod ready, or one terminating pod less. */
+/** Tracks the time of the last progress: a write, a newly ready pod, or one fewer terminating pod. */
 final class ProgressClock {
     private Duration at = Duration.ZERO;
     private boolean begun;
     /**
-     * Pods that were ready since the slice began. Their number alone is not enough: one may get ready while another
-     * ends.
+     * The pods that have been ready since the slice started. A count is not enough, because one pod may become ready
+     * while another terminates.
      */
     private final Set<String> ready = new HashSet<>();
 
     private int fewestLeaving;
-    /** The drains' reservations as last seen: a changed one counts as progress. */
+    /** The last observed drain reservations. A change counts as progress. */
     private String claims = "";
 
-    /** Starts again, for a new slice or after a write of ours. */
+    /** Resets the clock, for a new slice or after a write by this process. */
     void begin(Duration now) {
         at = now;
         begun = false;

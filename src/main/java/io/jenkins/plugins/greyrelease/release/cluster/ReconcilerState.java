@@ -26,18 +26,18 @@ record ReconcilerState(
             new ReconcilerState(Phase.IDLE, false, Optional.empty(), Duration.ZERO, false);
 
     /**
-     * A batch needs no live read if it is reached so soon after a write that was decided on one, the write that scales
-     * stable down: the caches that show its pods terminating are newer than that read.
+     * A batch needs no live read if it is reached this soon after the write that scales stable down. That write was
+     * based on a live read, and caches that show the stable pods terminating are newer than that read.
      */
     static final Duration PROVEN = Duration.ofSeconds(2);
 
     /** At most one call is in flight. A write that fails leads to {@code READING}, because it may have succeeded. */
     enum Phase {
         IDLE,
-        /** A live read is in flight, or waits for its backoff. */
+        /** A live read is in flight or waiting for its backoff. */
         READING,
         WRITING,
-        /** Final. */
+        /** The terminal state. */
         CLOSED
     }
 
@@ -49,7 +49,7 @@ record ReconcilerState(
      */
     record Decision(RolloutAction action, boolean live, boolean lockedByOther) {}
 
-    /** What the reconciler does about a decision. */
+    /** The reconciler's response to a decision. */
     enum Step {
         /** Reporting the snapshot has changed the goal, and a nested reconciliation has already acted on it. */
         NOTHING,
@@ -59,7 +59,7 @@ record ReconcilerState(
         END_LOCKOUT,
         /** The API server has rejected this write before. */
         REPORT_REJECTION,
-        /** The write must be decided again on a live read. */
+        /** The write must be confirmed by a live read. */
         CONFIRM_WRITE,
         WRITE,
         WAIT,
@@ -70,7 +70,7 @@ record ReconcilerState(
 
     /**
      * @param lockedOut whether this process has released its Lease because of another release's lock
-     * @param rejected tells whether the API server has rejected a write before
+     * @param rejected tests whether the API server has rejected a write before
      */
     Step step(Decision decision, boolean lockedOut, Predicate<Write> rejected) {
         if (phase != Phase.IDLE) {
@@ -120,7 +120,7 @@ record ReconcilerState(
         return isClosed() ? this : new ReconcilerState(next, changePending, reported, provenUntil, holderAsked);
     }
 
-    /** After an event in the caches. It is handled at once, unless a call is in flight. */
+    /** Returns the state after a cache event. The event is handled immediately unless a call is in flight. */
     ReconcilerState changed() {
         return new ReconcilerState(phase, phase != Phase.IDLE, reported, provenUntil, holderAsked);
     }

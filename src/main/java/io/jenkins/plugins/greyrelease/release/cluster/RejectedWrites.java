@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Writes that the API server rejected for a reason that does not pass by itself, by the object that they change. */
+/** Tracks the writes that the API server rejected with a non-transient error, by target object. */
 final class RejectedWrites {
     private static final Set<Reason> LASTING = Set.of(Reason.FORBIDDEN, Reason.INVALID, Reason.QUOTA);
 
@@ -18,7 +18,7 @@ final class RejectedWrites {
 
     private final Map<String, KubeException> causes = new TreeMap<>();
 
-    /** Remembers a rejected write. Returns false for failures that pass by themselves. */
+    /** Records a rejected write. Returns false for transient failures. */
     boolean note(String target, KubeException cause) {
         boolean lasting = LASTING.contains(cause.reason());
         if (lasting) {
@@ -27,7 +27,7 @@ final class RejectedWrites {
         return lasting;
     }
 
-    /** Whether {@link #move} returned this for a rejected write. */
+    /** Whether {@link #move} returned this action for a rejected write. */
     static boolean isOne(RolloutAction move) {
         return move instanceof RolloutAction.Stop stop && CODE.equals(stop.code());
     }
@@ -51,9 +51,9 @@ final class RejectedWrites {
     }
 
     /**
-     * What to do when a rejected write is needed again. While the canary grows, an object that the cluster does not
-     * accept counts as a failed canary. Missing rights say nothing about the canary and would stop a rollback too: a
-     * person decides.
+     * Returns the action to take when a rejected write is needed again. While the canary grows, an object that the
+     * cluster rejects counts as a failed canary. Missing permissions are unrelated to the canary and would also block a
+     * rollback, so a user must decide.
      */
     RolloutAction move(Write write, RolloutGoal goal) {
         Write rejected = first(write).orElseThrow();

@@ -37,7 +37,7 @@ final class RepeatedWrites {
         }
     }
 
-    /** The pause that replaces this write, if it has been repeated too often. */
+    /** Returns the pause that replaces this write if it has been repeated too often. */
     Optional<RolloutAction> stop(Write write) {
         return write.calls().stream()
                 .filter(call ->

@@ -8,13 +8,13 @@ import io.jenkins.plugins.greyrelease.runtime.Message;
 /** Receives the events of one cluster of a release, on the release's executor. */
 public interface RolloutListener {
 
-    /** This process has acquired the Lease and drives the release in the cluster from now on. */
+    /** This process has acquired the Lease and now owns the release in the cluster. */
     void driving();
 
     /**
      * Another release of the app has started in the cluster after preflight.
      *
-     * @param description which release it is, and what to do
+     * @param description identifies that release and the action to take
      */
     void occupied(String description);
 
@@ -25,15 +25,15 @@ public interface RolloutListener {
     void resumed();
 
     /**
-     * The cluster does not respond, or accepts no writes.
+     * The cluster is unreachable or accepts no writes.
      *
-     * @param description since when, with which error, and what to do
+     * @param description the duration, the error, and the action to take
      */
     void unreachable(Message description);
 
     void reachable();
 
-    /** The cluster's labels say that the whole release rolls back. */
+    /** The cluster's labels record that the whole release is rolling back. */
     void rollbackLabelled();
 
     /**

@@ -15,10 +15,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Reports what the release needs from each snapshot of a cluster: the desired pods, a rollback and commands in the
- * labels. Keeps the last snapshot.
+ * Extracts the desired pod count, the rollback label and command labels from each snapshot of a cluster, and reports
+ * them to the release. Keeps the last snapshot.
  *
- * <p>Threads: {@link #note} on the release's own executor; {@link #pods} and {@link #routed} are thread-safe.
+ * <p>{@link #note} is confined to the release's executor; {@link #pods} and {@link #routed} are thread-safe.
  */
 final class RolloutObserver {
     private final WorkloadModel model;
@@ -59,7 +59,7 @@ final class RolloutObserver {
                         .map(s -> Workloads.label(s, ReleaseLabels.ASKED))
                         .filter(label -> CommandLabel.isFor(terms.release(), label)))
                 .orElse("");
-        // every command has its own nonce; a cache may still show one whose label was removed
+        // Every command has its own nonce. A cache may still show a command whose label was removed.
         if (!asks.isEmpty() && !asks.equals(asked)) {
             asked = asks;
             listener.commandReceived(asks);
@@ -67,7 +67,7 @@ final class RolloutObserver {
         listener.observed();
     }
 
-    /** After an outage, the cache lags behind live reads. Its replicas must not undo what a live read has reported. */
+    /** After an outage, the cache lags behind live reads. Its replica count must not override one from a live read. */
     private boolean isCurrent(HasMetadata stable) {
         ObjectMeta seen = stable.getMetadata();
         if (newest != null && Objects.equals(newest.getUid(), seen.getUid()) && generation(seen) < generation(newest)) {
@@ -87,7 +87,7 @@ final class RolloutObserver {
         return seen == null ? null : seen.routes().share();
     }
 
-    /** Pods in the last snapshot; empty if there is none yet. */
+    /** Returns the pod counts of the last snapshot, or empty if there is none yet. */
     Optional<PodCounts> pods() {
         return Optional.ofNullable(last).map(seen -> model.count(seen, terms));
     }

@@ -33,10 +33,10 @@ import java.util.concurrent.Executor;
 import java.util.logging.Level;
 
 /**
- * Brings one cluster to its goal: reads its state, decides, sends one write, and starts again. {@link ReconcilerState}
- * holds the states and chooses each step; this class has the effects.
+ * Brings one cluster to its goal in a loop: reads the state, decides, and sends one write. {@link ReconcilerState}
+ * holds the state machine and chooses each step; this class performs the side effects.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class RolloutReconciler {
     private static final Duration REFUSED_AGAIN = Duration.ofSeconds(60);
@@ -70,9 +70,9 @@ final class RolloutReconciler {
     private Scheduler.Timer timer;
 
     /**
-     * What the reconciler gets from the release.
+     * The dependencies that the release provides to the reconciler.
      *
-     * @param config that the new version reads, if it comes with this release
+     * @param config the ConfigMap that the new version reads, if this release includes one
      */
     record Setting(
             ProcessContext engine,
@@ -121,11 +121,10 @@ final class RolloutReconciler {
         serial.execute(this::look);
     }
 
-    /** Sets the goal. */
     void goal(RolloutGoal wanted) {
         if (!wanted.equals(goal)) {
             if (wanted instanceof RolloutGoal.Back && !(goal instanceof RolloutGoal.Back)) {
-                // a rollback sends other writes to the same objects
+                // A rollback sends different writes to the same objects.
                 rejected.clear();
                 repeated.clear();
             }
@@ -137,15 +136,15 @@ final class RolloutReconciler {
         }
     }
 
-    /** Called when the command in the cluster's label was carried out or rejected. */
+    /** Called when the command in the cluster's label was executed or rejected. */
     void answered(String label) {
         answered = label;
         look();
     }
 
     /**
-     * Called when the Lease was renewed or lost. A release that waits for a person for days decides nothing anew
-     * every ten seconds: once a goal is reached, changes in the cluster tell when there is something to do.
+     * Called when the Lease was renewed or lost. Once the goal is reached, only cluster changes trigger a
+     * reconciliation, so a release that waits days for a user does not reconcile every ten seconds.
      */
     void renewed() {
         if (lease.lost() || !state.isAtRest()) {
@@ -153,12 +152,12 @@ final class RolloutReconciler {
         }
     }
 
-    /** Called when the Lease could not be renewed. Without it nothing is written. */
+    /** Called when the Lease could not be renewed. Nothing is written without the Lease. */
     void leaseFailed(KubeException cause) {
         reachability.stopped(cause);
     }
 
-    /** Forgets failures and rejected writes, because a person said to try again. */
+    /** Clears failures and rejected writes, because a user requested a retry. */
     void retry() {
         state = state.unsettled();
         rejected.clear();
@@ -177,12 +176,12 @@ final class RolloutReconciler {
         return informers.preview();
     }
 
-    /** What happens now, in words. Thread-safe. */
+    /** Returns the human-readable status. Thread-safe. */
     Message status() {
         return reachability.lost() ? Message.plain("unreachable") : doing;
     }
 
-    /** Pods as last seen; empty if nothing was read yet. Thread-safe. */
+    /** Returns the last observed pod counts, or empty if nothing was read yet. Thread-safe. */
     Optional<PodCounts> pods() {
         return observer.pods();
     }
@@ -209,13 +208,13 @@ final class RolloutReconciler {
         informers.close();
     }
 
-    /** Whether there was something to decide from. */
+    /** Reconciles, and returns whether the caches had synced. */
     private boolean changed() {
         look();
         return informers.synced();
     }
 
-    /** Decides again from the caches. Called on every change. */
+    /** Reconciles from the caches. Called on every change. */
     void look() {
         if (state.isClosed()) {
             return;
@@ -223,7 +222,7 @@ final class RolloutReconciler {
         reachability.watch(informers.unreachableSince(), informers.problem());
         state = state.changed();
         if (state.changePending()) {
-            if (informers.synced()) { // a write may take a minute: what people ask for meanwhile is heard
+            if (informers.synced()) { // receive commands even during a slow write
                 observer.note(informers.seen(informers.cached(), frame(false)));
             }
             return;
@@ -255,7 +254,7 @@ final class RolloutReconciler {
     private AppSnapshot.Frame frame(boolean live) {
         Set<String> futile = new TreeSet<>(rejected.targets());
         if (goal instanceof RolloutGoal.Back) {
-            // a rollback continues without a write that it can do without
+            // A rollback skips a repeatedly undone write if that write is optional.
             futile.addAll(repeated.targets());
         }
         return new AppSnapshot.Frame(futile, scheduler.elapsed(), progress.at(), gateways.heard(), live, answered);
@@ -348,7 +347,7 @@ final class RolloutReconciler {
         listener.settled(goal, outcome);
     }
 
-    /** Tries rejected writes again: rights can be given back without any event. */
+    /** Retries rejected writes, because restoring permissions triggers no event. */
     private void tryRefused() {
         timer = null;
         if (!rejected.targets().isEmpty()) {
@@ -451,7 +450,8 @@ final class RolloutReconciler {
                 () -> AdminLog.place(cluster.name(), terms.namespace(), terms.app(), terms.release()) + doing);
         boolean overtaken = cause.reason() == KubeException.Reason.CONFLICT && backoff.failures() == 0;
         Duration wait = backoff.next(cause.retryAfter());
-        // a controller has written the status meanwhile, which happens all the time: the new one is there already
+        // Status updates by controllers cause frequent conflicts. The new version is already readable, so retry at
+        // once.
         lookLive(overtaken ? Duration.ZERO : wait);
     }
 

@@ -1,4 +1,2 @@
-/**
- * Carries out a release in one cluster: holds the Lease, reads the state, decides, sends one write, and starts again.
- */
+/** Runs a release in one cluster: holds the Lease, and repeatedly reads the state, decides, and sends one write. */
 package io.jenkins.plugins.greyrelease.release.cluster;

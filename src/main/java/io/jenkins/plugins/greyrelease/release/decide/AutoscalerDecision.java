@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a release does with the app's autoscaler: stay within its bounds, freeze it, restore it. */
+/** Decides how a release treats the app's autoscaler: stays within its bounds, freezes it, and restores it. */
 public final class AutoscalerDecision {
-    /** An HPA decides every 15 s: after this time, a decision from before the freeze has been written. */
+    /** An HPA syncs every 15 s, so a decision made before the freeze has been written after this time. */
     static final Duration SYNC = Duration.ofSeconds(16);
 
     private AutoscalerDecision() {}
@@ -30,15 +30,15 @@ public final class AutoscalerDecision {
         return Autoscalers.of(view.seen().autoscalers(), view.seen().scaledObjects(), List.of(), view.stable());
     }
 
-    /** How many pods the autoscaler's present maximum allows for stable and canary together. */
+    /** Returns the total number of stable and canary pods that the autoscaler's current maximum allows. */
     public static int max(RolloutView view) {
         return of(view) instanceof Autoscalers.Scaler scaler ? scaler.max() : Integer.MAX_VALUE;
     }
 
     /**
-     * Freezes the autoscaler; empty when it is frozen or none is there.
+     * Freezes the autoscaler. Returns empty if it is already frozen or there is none.
      *
-     * @param settle whether to wait until its last decision has been carried out
+     * @param settle whether to wait until its last scaling decision has been applied
      */
     public static Optional<RolloutAction> freeze(RolloutView view, boolean settle) {
         Autoscalers found = of(view);
@@ -59,7 +59,7 @@ public final class AutoscalerDecision {
         }
         Optional<String> holder = AutoscalerFreeze.frozenBy(scaler.object());
         if (holder.isPresent() && !holder.get().equals(view.terms().release())) {
-            // We hold the lock, so the release that froze it is no longer under way here and has left this behind.
+            // This release holds the lock, so the freeze is left over from a release that is no longer in progress.
             return thaw(view);
         }
         Optional<RolloutAction> frozen = move(
@@ -74,7 +74,7 @@ public final class AutoscalerDecision {
                 : Optional.of(new Wait("the autoscaler's last decision before it was frozen", left));
     }
 
-    /** Whether this release holds an autoscaler of the app frozen. */
+    /** Whether this release has frozen an autoscaler of the app. */
     public static boolean frozen(RolloutView view) {
         return Stream.concat(view.seen().autoscalers().stream(), view.seen().scaledObjects().stream())
                 .anyMatch(each -> AutoscalerFreeze.frozenBy(each)
@@ -82,7 +82,7 @@ public final class AutoscalerDecision {
                         .isPresent());
     }
 
-    /** Undoes a freeze; empty when nothing is frozen. */
+    /** Undoes a freeze. Returns empty if nothing is frozen. */
     public static Optional<RolloutAction> thaw(RolloutView view) {
         return Stream.concat(
                         view.seen().autoscalers().stream()

@@ -9,13 +9,13 @@ import io.jenkins.plugins.greyrelease.release.state.ReleaseLabels;
 import java.util.Optional;
 
 /**
- * Writes a {@link CheckProgress} to its labels. This comes before the routes change: a process that finds the routes
- * changed must also find the reason.
+ * Writes a {@link CheckProgress} to its labels. This precedes the route change, because a process that finds changed
+ * routes must also find the reason.
  */
 public final class CheckProgressDecision {
     private CheckProgressDecision() {}
 
-    /** The write that stores the progress; empty if the labels have it. */
+    /** Returns the write that stores the progress, or empty if the labels are up to date. */
     public static Optional<RolloutAction> store(RolloutView view, CheckProgress wanted) {
         CheckProgress stored = CheckProgress.read(view.stable(), wanted.batch());
         if (stored.labels().equals(wanted.labels())) {

@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What {@link FleetDecision} wants now.
+ * The output of {@link FleetDecision}.
  *
  * @param goals one for each cluster
- * @param reverts clusters whose goal is for the old template: they had ended on the new one
- * @param actions what else to begin, unless it is under way
+ * @param reverts clusters that had finished on the new template and whose goal is now the old one
+ * @param actions other actions to start unless they are already in progress
  */
 public record FleetActions(Map<String, RolloutGoal> goals, Set<String> reverts, List<Action> actions) {
     public FleetActions {
@@ -24,12 +24,12 @@ public record FleetActions(Map<String, RolloutGoal> goals, Set<String> reverts, 
         actions = List.copyOf(actions);
     }
 
-    /** Something to begin. */
+    /** An action for the release to start. */
     public sealed interface Action {
-        /** Run the check of a wave whose pods are all there. */
+        /** Run the check of a wave whose pods are all serving. */
         record Check(WaveGroup group, Wave wave) implements Action {}
 
-        /** Watch this cluster at full size after its last batch, for as long as was asked. */
+        /** Watch this cluster at full size after its last batch, for the requested soak time. */
         record Soak(String cluster, int batch) implements Action {}
 
         /** The release has ended. */

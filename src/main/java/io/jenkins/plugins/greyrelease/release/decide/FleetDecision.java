@@ -22,21 +22,20 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Decides for the whole release: which cluster's turn it is, when a check runs, when a cluster is promoted, how it
- * rolls back. A pure function of {@link FleetState}.
+ * Makes the fleet-wide decisions: which cluster is next, when a check runs, when a cluster is promoted, and how to roll
+ * back. A pure function of {@link FleetState}.
  *
- * <p>Clusters without pods come last, see {@link PodlessClusters}.
+ * <p>Clusters without pods come last; see {@link PodlessClusters}.
  *
- * <p>Rollback: clusters in the middle of their batches roll back at once, all together, since users meet a bad version
- * there. Clusters that had ended on the new version are all locked again first, so that the next process finds the
- * rollback in every cluster if this one dies. Then they roll back in reverse order, {@code maxParallel} at a time. No
- * cluster gives up its lock before the labels of all clusters say that the release rolls back: those of an unreachable
- * one still say that it goes forward.
+ * <p>In a rollback, clusters in the middle of their batches roll back immediately and in parallel, because they serve a
+ * bad version to users. Clusters that had finished on the new version are all locked again first, so that after a crash
+ * the next process finds the rollback in every cluster. They then roll back in reverse order, {@code maxParallel} at a
+ * time. No cluster releases its lock until the labels of all clusters record the rollback, because the labels of an
+ * unreachable cluster still show a forward release.
  */
 public final class FleetDecision {
     private FleetDecision() {}
 
-    /** What to do now. */
     public static FleetActions next(FleetState state) {
         if (state.intent() == Intent.BACK) {
             return back(state);
@@ -49,8 +48,8 @@ public final class FleetDecision {
     }
 
     /**
-     * While paused, no canary is scaled up. Clusters that already roll back alone continue. At least one cluster that
-     * has not ended is locked and has the pause in its labels, so that the next process knows of it.
+     * While paused, no canary is scaled up. Clusters that are already rolling back individually continue. At least one
+     * unfinished cluster is locked and has the pause label, so that the next process finds the pause.
      */
     private static FleetActions paused(FleetState state, PauseReason why) {
         RolloutGoal pause = new RolloutGoal.Pause(why.label());
@@ -76,7 +75,10 @@ public final class FleetDecision {
         return new FleetActions(goals, Set.of(), List.of());
     }
 
-    /** The progress to store if the cluster's latest batch has passed: no next batch proves that during a pause. */
+    /**
+     * Returns the progress to store if the cluster's latest batch has passed. During a pause, no later batch starts
+     * that would imply the pass.
+     */
     private static CheckProgress progressInPause(FleetState state, WaveGroup group, String cluster) {
         int batch = state.standing(cluster).reached();
         boolean passed =
@@ -85,9 +87,9 @@ public final class FleetDecision {
     }
 
     /**
-     * The state after a failure.
+     * Returns the state after a failure.
      *
-     * @param cluster where it was
+     * @param cluster the cluster that failed
      * @param policy {@code onFailure} or {@code onAbort}
      */
     public static FleetState failed(FleetState state, String cluster, OnFailure policy) {
@@ -130,9 +132,9 @@ public final class FleetDecision {
     }
 
     /**
-     * Locks the next cluster early. A cluster that ends gives up its lock. If it is the only locked one and others are
-     * to come, the next is locked meanwhile: otherwise, if the process died between two clusters, no label would show
-     * that there is a release. The same if no locked cluster answers: commands need the labels of one that does.
+     * Locks the next cluster early. A finishing cluster releases its lock. If it is the only locked cluster and the
+     * process died before locking the next one, no label would show that a release is in progress. The next cluster is
+     * also locked if no locked cluster is reachable, because commands need the labels of a reachable one.
      */
     private static void reserve(FleetState state, Map<String, RolloutGoal> goals) {
         Predicate<RolloutProgress> ending = s -> goals.get(s.cluster()) instanceof RolloutGoal.Promote;
@@ -188,8 +190,8 @@ public final class FleetDecision {
     }
 
     /**
-     * The goal of a cluster whose canary grows: its part of the group's wave, or its previous part if the wave does not
-     * change the cluster.
+     * Sets the goal of a cluster whose canary grows: its part of the group's wave, or its previous part if the wave
+     * does not change the cluster.
      *
      * @param passed how many of the group's waves have passed
      */

@@ -18,15 +18,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The whole input of {@link FleetDecision}. Immutable.
+ * The complete input of {@link FleetDecision}. Immutable.
  *
- * @param plan with the present desired numbers of pods
- * @param spec what was asked
- * @param intent in which direction the release goes
- * @param pause why the release is paused; empty: it is not
- * @param standings per cluster, in the plan's order
- * @param groups in the plan's order
- * @param soaked the soaks that are over
+ * @param plan the plan for the current desired pod counts
+ * @param intent the direction of the release
+ * @param pause why the release is paused; empty if it is not
+ * @param standings the progress of each cluster, in plan order
+ * @param groups in plan order
+ * @param soaked the completed soaks
  * @param checks per cluster, the share that a check has set and the end of the soak
  */
 public record FleetState(
@@ -46,7 +45,7 @@ public record FleetState(
         checks = Map.copyOf(checks);
     }
 
-    /** What the latest check has achieved in a cluster. */
+    /** Returns the progress of the latest check in a cluster. */
     public CheckProgress progress(String cluster) {
         return checks.getOrDefault(cluster, CheckProgress.NONE);
     }
@@ -57,13 +56,13 @@ public record FleetState(
         return new FleetState(plan, spec, intent, pause, standings, groups, soaked, changed);
     }
 
-    /** Where a release goes. */
+    /** The direction of a release. */
     public enum Intent {
-        /** Batch by batch to the new version. */
+        /** Move to the new version batch by batch. */
         FORWARD,
-        /** All clusters to the new version, without further checks. */
+        /** Move all clusters to the new version without further checks. */
         PROMOTE,
-        /** All clusters roll back to the old version. */
+        /** Roll all clusters back to the old version. */
         BACK
     }
 
@@ -73,7 +72,7 @@ public record FleetState(
 
     public FleetState with(RolloutProgress standing) {
         if (standing.equals(standings.get(standing.cluster()))) {
-            return this; // each step asks this for every cluster of the fleet
+            return this; // hot path: called for every cluster in each step
         }
         Map<String, RolloutProgress> changed = new LinkedHashMap<>(standings);
         changed.put(standing.cluster(), standing);
@@ -91,7 +90,7 @@ public record FleetState(
         return new FleetState(plan, spec, newIntent, Optional.empty(), standings, groups, soaked, checks);
     }
 
-    /** Whether the release is paused until a person says how to go on. */
+    /** Whether the release is paused until a user decides how to continue. */
     public boolean paused() {
         return pause.isPresent();
     }
@@ -115,7 +114,7 @@ public record FleetState(
         return replaced(group, group.passed(group.passed() + 1));
     }
 
-    /** The state in which this group alone rolls back. */
+    /** Returns the state in which only this group rolls back. */
     public FleetState left(WaveGroup group) {
         return replaced(group, group.leave());
     }
@@ -126,7 +125,6 @@ public record FleetState(
         return new FleetState(plan, spec, intent, pause, standings, changed, soaked, checks);
     }
 
-    /** The group of a cluster. */
     public WaveGroup groupOf(String cluster) {
         return groups.stream()
                 .filter(l -> l.clusters().contains(cluster))
@@ -135,8 +133,8 @@ public record FleetState(
     }
 
     /**
-     * The state with the plan recalculated for the clusters' present desired numbers. Passed waves stay as they are. A
-     * wave under way keeps its clusters and its check.
+     * Returns the state with the plan recalculated for the clusters' current desired counts. Passed waves are
+     * unchanged. A wave in progress keeps its clusters and its check.
      */
     public FleetState replanned() {
         Map<String, Integer> desired = new LinkedHashMap<>();

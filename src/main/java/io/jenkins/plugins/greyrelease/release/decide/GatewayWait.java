@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What is waited for after requests were sent another way: gateways follow late. Their pods tell when, where they can
- * be asked; elsewhere the wait has a stated length.
+ * Waits for gateways to apply a routing change, which they do with a delay. Probes the gateway pods if possible, and
+ * otherwise waits for a configured time.
  */
 final class GatewayWait {
     private final RolloutView view;
@@ -26,8 +26,8 @@ final class GatewayWait {
     private final List<Service> switched;
 
     /**
-     * @param routes those that the release divides
-     * @param switched the Services that it switches
+     * @param routes the routes that the release splits
+     * @param switched the Services that the release switches
      */
     GatewayWait(RolloutView view, List<TrafficRoute<?>> routes, List<Service> switched) {
         this.view = view;
@@ -36,10 +36,10 @@ final class GatewayWait {
     }
 
     /**
-     * Empty when all gateways follow.
+     * Returns empty once all gateways have applied the routes.
      *
-     * @param drains whether pods go next that have got their last request just now: what they are still answering is
-     *     given the stated time
+     * @param drains whether the next step removes pods that have only just stopped receiving requests; their in-flight
+     *     requests get the configured time to finish
      */
     Optional<RolloutAction> next(boolean drains) {
         for (TrafficRoute<?> route : routes) {
@@ -83,7 +83,7 @@ final class GatewayWait {
         return epoch.isPresent() && !heard.isEmpty() && heard.stream().allMatch(epoch.get()::equals);
     }
 
-    /** Waits for pods of a gateway that are known to follow an earlier form of the route. */
+    /** Waits for gateway pods that are known to use an earlier version of the route. */
     private Optional<RolloutAction> behind(TrafficRoute<?> route) {
         String epoch = route.probe().map(RouteProbe::epoch).orElse("");
         long late = heard(route).stream()
@@ -111,7 +111,10 @@ final class GatewayWait {
                                         + " release goes on by itself"));
     }
 
-    /** Keeps all pods while a Gateway has not read where requests are to go: its proxies still send them as before. */
+    /**
+     * Keeps all pods until every Gateway has observed the changed route, because its proxies still use the previous
+     * routing.
+     */
     private Optional<RolloutAction> unread(TrafficRoute<?> route) {
         Set<String> gateways = route.unreadBy();
         String which = "gateway/" + String.join(", gateway/", gateways);

@@ -18,8 +18,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What to do while the workload does not carry this release's label: because the release has not begun here,
- * has ended here, or somebody removed the label.
+ * Decides the next action while the workload lacks this release's label, because the release has not started in the
+ * cluster, has ended there, or a user removed the label.
  */
 public final class LockDecision {
     private LockDecision() {}
@@ -54,7 +54,7 @@ public final class LockDecision {
                 + view.terms().release());
     }
 
-    /** The next action where this release has been before; empty if it has not. */
+    /** Returns the next action if this release has already run in the cluster, and otherwise empty. */
     private static Optional<RolloutAction> ended(RolloutView view) {
         if (hasWantedTemplate(view)) {
             return Optional.of(new Reached(
@@ -87,13 +87,13 @@ public final class LockDecision {
                                                 view.terms().app())));
     }
 
-    /** Whether the workload has the template that the release leads to. */
+    /** Whether the workload has the release's target template. */
     public static boolean hasWantedTemplate(RolloutView view) {
         return TemplateHash.same(
                 WorkloadFields.template(view.stable()), view.terms().template());
     }
 
-    /** Stops if somebody changed the template since preflight: the release would undo that change. */
+    /** Stops if another client changed the template since preflight, because the release would undo that change. */
     private static Optional<RolloutAction> changed(RolloutView view) {
         String expects = view.terms().expects();
         if (expects.isEmpty() || expects.equals(TemplateHash.of(WorkloadFields.template(view.stable())))) {
@@ -141,7 +141,8 @@ public final class LockDecision {
     public static WorkloadEdit lock(WorkloadEdit edit, RolloutView view, ReleasePhase phase, int desired) {
         RolloutTerms terms = view.terms();
         String template = TemplateHash.of(WorkloadFields.template(view.stable()));
-        // A user who removed an earlier lock by hand may have left these, and they would skip a check of this release.
+        // A user who removed an earlier lock by hand may have left these labels, which would skip a check of this
+        // release.
         ReleaseLabels.OF_CHECKS.forEach(edit::without);
         return edit.label(ReleaseLabels.RELEASE, terms.release())
                 .label(ReleaseLabels.TRACK, "stable")

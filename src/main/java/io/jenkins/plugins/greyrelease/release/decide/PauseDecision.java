@@ -11,13 +11,16 @@ import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A paused cluster: no canary is scaled up, capacity is still restored, and a label keeps the pause. */
+/**
+ * Decides the next action in a paused cluster. No canary is scaled up, capacity is still restored, and a label persists
+ * the pause.
+ */
 final class PauseDecision {
     private PauseDecision() {}
 
     /**
-     * Writes the pause to the label before anything else, even if an edit by somebody else has stopped the release
-     * here.
+     * Writes the pause label before anything else, even if an edit by another client has stopped the release in this
+     * cluster.
      */
     static Optional<RolloutAction> note(RolloutView view) {
         if (!(view.goal() instanceof RolloutGoal.Pause pause)
@@ -33,7 +36,6 @@ final class PauseDecision {
                                 .orElse("")));
     }
 
-    /** The next action in a paused cluster. */
     static RolloutAction next(WorkloadDecision pods) {
         RolloutView view = pods.view();
         return pods.restoreCapacity()
@@ -41,7 +43,7 @@ final class PauseDecision {
                 .orElseGet(() -> still(view));
     }
 
-    /** Not needed once the next batch has started, which proves the same. */
+    /** Not needed once the next batch has started, which implies that the check passed. */
     private static Optional<RolloutAction> storePassedCheck(RolloutView view, int started) {
         return view.goal() instanceof RolloutGoal.Pause pause
                         && pause.check().passed()
@@ -60,8 +62,8 @@ final class PauseDecision {
     }
 
     /**
-     * Removes the label when the release goes on. After a failure, the canary pods' restarts so far are accepted first,
-     * because a person said to go on; the next restart fails the batch again.
+     * Removes the pause label when the release resumes. After a failure, the existing restarts of the canary pods are
+     * accepted first, because a user chose to continue. The next restart fails the batch again.
      */
     static Optional<RolloutAction> end(WorkloadDecision pods) {
         RolloutView view = pods.view();

@@ -18,7 +18,8 @@ final class PodlessClusters {
     private PodlessClusters() {}
 
     /**
-     * Whether a cluster has no pods and waits for those that do. A cluster that has begun its batches continues them.
+     * Whether a cluster has no pods and waits for the clusters that do. A cluster that has started its batches
+     * continues them.
      */
     static boolean is(FleetState state, String cluster) {
         RolloutProgress standing = state.standing(cluster);
@@ -79,7 +80,7 @@ final class PodlessClusters {
         return state.standing(cluster).stage() == Stage.FORWARD;
     }
 
-    /** Whether a check has passed, or pods elsewhere run the version already. */
+    /** Whether a check has passed, or pods in another cluster already run the version. */
     private static boolean approved(FleetState state) {
         return state.groups().stream().anyMatch(group -> group.passed() > 0 && !group.left())
                 || state.standings().values().stream().anyMatch(s -> s.stage() == Stage.NEW && s.desired() > 0);

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The batches whose checks are still to come. Pure functions of {@link FleetState}. */
+/** Lists the batches whose checks are pending. Pure functions of {@link FleetState}. */
 public final class RemainingChecks {
     private RemainingChecks() {}
 
-    /** In words, clusters with the same batches together: {@code gd9-b, nh-a: batches 1 to 3 of 3}. */
+    /**
+     * Describes the pending checks, grouping clusters with the same batches: {@code gd9-b, nh-a: batches 1 to 3 of 3}.
+     */
     public static List<String> words(FleetState state) {
         Map<String, List<String>> clusters = new LinkedHashMap<>();
         boolean pods = state.standings().keySet().stream().anyMatch(cluster -> !PodlessClusters.is(state, cluster));
@@ -50,7 +52,7 @@ public final class RemainingChecks {
                 : group.waves(state.plan()).stream().skip(group.passed()).toList();
     }
 
-    /** The first group with a batch that has begun and is not checked yet. */
+    /** Returns the first group with a batch that has started and is not checked yet. */
     public static Optional<WaveGroup> next(FleetState state) {
         return state.groups().stream()
                 .filter(group -> !left(state, group).isEmpty())
@@ -60,7 +62,7 @@ public final class RemainingChecks {
                 .findFirst();
     }
 
-    /** Its next batch, in words: {@code batch 2 of 3 in gd9-a}. */
+    /** Describes the group's next batch, such as {@code batch 2 of 3 in gd9-a}. */
     public static String batch(FleetState state, WaveGroup group) {
         return left(state, group).stream()
                 .findFirst()

@@ -19,8 +19,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What to do next in one cluster. A pure function of the cluster's state, the goal and the specification: the same
- * input gives the same action. If a process dies after any write, the next one sees the result and continues.
+ * Decides the next action in one cluster. A pure function of the cluster's state, the goal and the specification. If a
+ * process dies after any write, the next process sees the result and continues.
  */
 public final class RolloutDecision {
     private RolloutDecision() {}
@@ -66,8 +66,8 @@ public final class RolloutDecision {
     }
 
     /**
-     * Removes the label of a command that was carried out, once nothing else is to be written: by then the cluster's
-     * other labels show the result. If the process dies before that, the next one carries the command out.
+     * Removes the label of an executed command once no other write is pending, when the cluster's other labels show the
+     * result. If the process dies earlier, the next process executes the command.
      */
     private static RolloutAction answering(RolloutView view, RolloutAction move) {
         String asked = view.stableLabel(ReleaseLabels.ASKED);
@@ -92,7 +92,7 @@ public final class RolloutDecision {
                             RolloutAction.End.CLAIMED, view.terms().app() + " is locked, to be rolled back"));
         }
         if (view.goal() instanceof RolloutGoal.Back || view.goingBack()) {
-            // A cluster that rolls back never turns to the new version again.
+            // A cluster that is rolling back never moves to the new version again.
             return pods.rollBack();
         }
         boolean promoting = view.goal() instanceof RolloutGoal.Promote
@@ -110,7 +110,8 @@ public final class RolloutDecision {
     }
 
     /**
-     * Raises the epoch on the canary too: a late write of the previous process must find another resourceVersion there.
+     * Raises the epoch on the canary too. This changes its resourceVersion, so a late write of the previous process
+     * fails.
      */
     private static Optional<RolloutAction> fence(RolloutView view) {
         int epoch = view.terms().epoch();

@@ -5,45 +5,39 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * How far one cluster is in the release, for {@link FleetDecision}.
+ * The progress of one cluster in the release, for {@link FleetDecision}.
  *
- * @param cluster its name
- * @param stage how far it is
- * @param desired pods the app wants there
- * @param reached the highest batch that had its size and served; 0: none
- * @param unreachable whether it does not answer
- * @param told whether its own labels say that the whole release rolls back
- * @param entered the wave in which its canary first got pods; 0: none yet; -1: before this process
+ * @param desired the app's desired pod count in the cluster
+ * @param reached the highest batch that was at full size and serving; 0 if none
+ * @param told whether the cluster's own labels record that the whole release is rolling back
+ * @param entered the wave in which the canary first got pods; 0 if none yet, -1 if that was before this process
  */
 public record RolloutProgress(
         String cluster, Stage stage, int desired, int reached, boolean unreachable, boolean told, int entered) {
 
     private static final Set<Stage> RETURNING = EnumSet.of(Stage.CLAIMED, Stage.REGROWN, Stage.RETURNED);
 
-    /** How far a cluster is. */
+    /** The stage of a cluster. */
     public enum Stage {
-        /** Nothing was done here. */
+        /** The release has not changed the cluster. */
         UNTOUCHED,
-        /** It comes next and is being locked. */
+        /** The cluster is next and is being locked. */
         RESERVED,
-        /** Locked; the canary grows when it is its turn. */
+        /** Locked. The canary grows during the cluster's turn. */
         FORWARD,
-        /** All batches passed: it is being promoted, or in the hand-over. */
+        /** All batches passed. The cluster is being promoted or is in the hand-over. */
         PROMOTING,
-        /** It has ended on the new version. */
+        /** Finished on the new version. */
         NEW,
-        /** Rolls back to the old version. */
+        /** Rolling back to the old version. */
         BACK,
-        /** It was changed and has ended on the old version. */
+        /** Changed, and then finished on the old version. */
         OLD,
-        /** It had ended on the new version and is locked again for the rollback. */
+        /** Had finished on the new version, and is locked again for the rollback. */
         CLAIMED,
-        /**
-         * It runs the old version again, and stays locked until the labels of every cluster say that the release rolls
-         * back.
-         */
+        /** Runs the old version again, and stays locked until the labels of every cluster record the rollback. */
         RETURNED,
-        /** It had ended on the new version, and all pods of the old one serve again. */
+        /** Had finished on the new version, and all pods of the old version are serving again. */
         REGROWN
     }
 
@@ -63,7 +57,7 @@ public record RolloutProgress(
     }
 
     /**
-     * A cluster that an earlier process has locked. No batch counts as reached until this process has seen that itself.
+     * A cluster that an earlier process has locked. No batch counts as reached until this process has observed it.
      *
      * @param batch the highest batch that has started; 0 if none has
      */
@@ -71,33 +65,33 @@ public record RolloutProgress(
         return new RolloutProgress(cluster, stage, desired, 0, false, false, batch > 0 ? -1 : 0);
     }
 
-    /** Whether some of its users may get the new version before that is approved. */
+    /** Whether the cluster may serve the new version to users before it is approved. */
     public boolean exposed() {
         return stage == Stage.RESERVED || stage == Stage.FORWARD || stage == Stage.PROMOTING || stage == Stage.BACK;
     }
 
-    /** Whether the rollback has nothing left to do here. */
+    /** Whether the rollback has nothing left to do in this cluster. */
     boolean isBack() {
         return stage == Stage.UNTOUCHED || stage == Stage.OLD;
     }
 
-    /** Whether it had ended on the new version and rolls back. */
+    /** Whether the cluster had finished on the new version and is rolling back. */
     boolean isReturning() {
         return RETURNING.contains(stage);
     }
 
     /**
-     * Whether a process that can read only this cluster learns that the whole release rolls back, or has nothing to do
-     * here.
+     * Whether a process that can read only this cluster would detect the rollback of the whole release, or would have
+     * nothing to do.
      */
     boolean knowsOfReturn() {
         return isBack() || isReturning() || stage == Stage.BACK && told;
     }
 
     /**
-     * The progress once the cluster has this goal.
+     * Returns the progress after the cluster is given this goal.
      *
-     * @param reverts whether the release had ended there and is rolled back
+     * @param reverts whether the release had finished in the cluster and is being rolled back
      */
     public RolloutProgress toward(RolloutGoal goal, boolean reverts) {
         if (goal instanceof RolloutGoal.Reserve) {
@@ -108,7 +102,7 @@ public record RolloutProgress(
             boolean begins = !reverts && (stage == Stage.UNTOUCHED || stage == Stage.RESERVED);
             return entered(grow.batch()).at(begins ? Stage.FORWARD : stage);
         } else if (goal instanceof RolloutGoal.Promote && !isReturning()) {
-            // a cluster without pods goes through its batches after all if it gets pods before it is promoted
+            // A cluster without pods still goes through its batches if it gets pods before it is promoted.
             boolean podless = desired == 0 && entered == 0 && stage != Stage.PROMOTING;
             return at(podless ? Stage.FORWARD : Stage.PROMOTING);
         }
@@ -119,14 +113,14 @@ public record RolloutProgress(
         return new RolloutProgress(cluster, stage, desired, reached, unreachable, true, entered);
     }
 
-    /** Notes the wave in which the canary grows; only the first one counts. */
+    /** Records the first wave in which the canary grows. Later waves are ignored. */
     RolloutProgress entered(int wave) {
         return beginsIn(wave) ? new RolloutProgress(cluster, stage, desired, reached, unreachable, told, wave) : this;
     }
 
     /**
      * Whether the canary gets its first pods in this wave. A cluster that a new plan adds to a wave during its check
-     * may still have none when the next wave begins.
+     * may still have none when the next wave starts.
      */
     boolean beginsIn(int wave) {
         return entered == 0 || entered == wave || entered > 0 && reached == 0;
@@ -144,7 +138,10 @@ public record RolloutProgress(
         return new RolloutProgress(cluster, stage, pods, reached, unreachable, told, entered);
     }
 
-    /** As {@link #wants}, before there is any pod of the new version: if the app wants none, no batch has begun. */
+    /**
+     * Like {@link #wants}, for use before the new version has any pod. If the desired count is 0, no batch counts as
+     * started.
+     */
     public RolloutProgress wantsFirst(int pods) {
         boolean none = pods == 0 && reached == 0;
         return new RolloutProgress(cluster, stage, pods, reached, unreachable, told, none ? 0 : entered);

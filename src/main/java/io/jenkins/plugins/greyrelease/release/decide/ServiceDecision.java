@@ -28,7 +28,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Decides the writes to Services and policies in a traffic release. Each method returns empty if nothing is to do. */
+/**
+ * Decides the writes to Services and policies in a traffic release. Each method returns empty if there is nothing to
+ * do.
+ */
 final class ServiceDecision {
     private final RolloutView view;
     private final AppRoutes seen;
@@ -42,7 +45,7 @@ final class ServiceDecision {
         this.names = names;
     }
 
-    /** Creates or updates, for each of these Services of the app, the Services of both versions and their policies. */
+    /** Creates or updates the per-version Services and their policies for each of these Services of the app. */
     Optional<RolloutAction> generate(List<Service> own) {
         return own.stream()
                 .flatMap(each -> Stream.of(Track.values()).flatMap(track -> generate(each, track).stream()))
@@ -148,7 +151,7 @@ final class ServiceDecision {
                         false));
     }
 
-    /** The name of a pinned Service whose endpoints are not yet those of its version. */
+    /** Returns the name of a pinned Service whose endpoints do not match its version yet. */
     Optional<String> lagging(List<Service> pinned) {
         return pinned.stream()
                 .filter(own -> pinnedTo(own).filter(track -> lags(own, track)).isPresent())
@@ -169,7 +172,8 @@ final class ServiceDecision {
     }
 
     /**
-     * Deletes one object that the release generated. Services go last: they show the next process that work is left.
+     * Deletes one object that the release generated. Services are deleted last, because they show the next process that
+     * cleanup is incomplete.
      */
     Optional<RolloutAction> deleteGenerated() {
         return seen.copies().stream()

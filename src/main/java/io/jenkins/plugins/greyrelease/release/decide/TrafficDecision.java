@@ -29,8 +29,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Moves requests before pods are removed. It takes the action that was decided for the pods, and returns it when the
- * routes are as that action needs them. Otherwise it returns what must be done first.
+ * Moves traffic before pods are removed. Given the action decided for the pods, returns that action if the routes are
+ * ready for it, and otherwise the action that must come first.
  *
  * <ol>
  *   <li>Before the canary gets its first pod, each routed Service of the app gets a Service for each version, with
@@ -50,7 +50,7 @@ final class TrafficDecision {
     private final ServiceDecision services;
     private final RouteConflicts conflicts;
 
-    /** The routes that this release divides. */
+    /** The routes that this release splits. */
     private final List<TrafficRoute<?>> routes;
 
     /** The Services of the app that this release switches. */
@@ -71,7 +71,7 @@ final class TrafficDecision {
         this.switched = policy.switches() ? seen.switchable(!routes.isEmpty()) : pinned();
     }
 
-    /** What must be done before {@code decided}, or that action itself. */
+    /** Returns the action that must precede {@code decided}, or {@code decided} itself. */
     static RolloutAction next(RolloutView view, RolloutAction decided) {
         boolean hasStarted = !view.seen().routes().services().generated().isEmpty();
         return hasStarted || view.terms().traffic().setsRoutes()
@@ -80,7 +80,7 @@ final class TrafficDecision {
     }
 
     private Optional<RolloutAction> before(RolloutAction decided) {
-        // In the fallback of the hand-over, stable creates its own pods, which no generated Service may select
+        // In the hand-over fallback, stable creates its own pods, which the generated Services might not select.
         if (unlocks(decided) || view.step() == FinishStep.ROLL) {
             return restore();
         }
@@ -141,7 +141,9 @@ final class TrafficDecision {
         return routes.stream().filter(route -> route.share().isPresent()).toList();
     }
 
-    /** The new version's share in each divided route and pinned Service. They differ between two writes. */
+    /**
+     * Returns the new version's share in each split route and pinned Service. The shares can differ between two writes.
+     */
     private IntStream currentShares() {
         return IntStream.concat(
                 routes.stream().flatMapToInt(route -> route.share().stream()),
@@ -150,7 +152,9 @@ final class TrafficDecision {
                         .mapToInt(track -> track == Track.CANARY ? TrafficPolicy.ALL : 0));
     }
 
-    /** Moves all requests, also those of testers and users, away from a version that has no serving pod. */
+    /**
+     * Moves all requests away from a version that has no serving pod, including those routed by tester and user rules.
+     */
     private Optional<RolloutAction> awayFromNothing() {
         boolean hasOld = view.old().available() > 0;
         boolean hasNew = view.fresh().available() > 0;
@@ -190,7 +194,7 @@ final class TrafficDecision {
                 .filter(RolloutAction.Write.class::isInstance);
     }
 
-    /** Undoes the division of references that do not lead to this app. */
+    /** Undoes the split of backend references that do not lead to this app. */
     private Optional<RolloutAction> releaseOthers(TrafficRoute<?> route) {
         if (!RouteConflicts.dividesOthers(route, names)) {
             return Optional.empty();
@@ -209,11 +213,12 @@ final class TrafficDecision {
     }
 
     /**
-     * Gives the new version this share in all routes and switched Services; empty when the gateways have applied it.
+     * Gives the new version this share in all routes and switched Services. Returns empty once the gateways have
+     * applied it.
      */
     private Optional<RolloutAction> advance(int share) {
         Division division = shares.division(share);
-        // A rollback of a finished cluster must not wait for a user, so it skips a route that it cannot divide
+        // A rollback of a finished cluster must not wait for a user, so it skips a route that it cannot split.
         boolean reverts = view.terms().revert();
         List<TrafficRoute<?>> dividing = routes.stream()
                 .filter(route -> !reverts
@@ -242,7 +247,7 @@ final class TrafficDecision {
         if (empty.isPresent()) {
             return Optional.of(GatewayWait.endpoints(view, empty.get()));
         }
-        // Gateways read routes and policies through separate watches, and Istio answers 503 for an unknown subset
+        // Gateways read routes and policies through separate watches, and Istio returns 503 for an unknown subset.
         Duration left = route.followedWithin().minus(view.seen().now().minus(seen.copiedAt()));
         return own.stream().anyMatch(each -> !seen.policies(each).isEmpty()) && left.compareTo(Duration.ZERO) > 0
                 ? Optional.of(new Wait("the gateways to apply the copied policies", left))

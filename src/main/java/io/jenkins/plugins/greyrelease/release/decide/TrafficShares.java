@@ -7,9 +7,9 @@ import io.jenkins.plugins.greyrelease.release.traffic.Division;
 import java.util.List;
 
 /**
- * Computes the share of requests for the new version, in tenths of a percent.
+ * Computes the new version's share of requests, in tenths of a percent.
  *
- * @param after the pods that the controllers are asked for after the action that was decided
+ * @param after the requested pod counts after the decided action
  */
 record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
 
@@ -19,7 +19,7 @@ record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
                 || after.stable() < view.requested().stable();
     }
 
-    /** The share with the rules for {@code match}, {@code users} and {@code mirror}, where these have a purpose. */
+    /** Returns the share, with the rules for {@code match}, {@code users} and {@code mirror} if they apply. */
     Division division(int share) {
         Division full = Division.of(share, view.terms().traffic(), batch());
         boolean needsStable = share < TrafficPolicy.ALL
@@ -34,7 +34,9 @@ record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
                 : Division.of(share);
     }
 
-    /** The batch whose users are on the new version now. An incomplete batch has those of the batch before it. */
+    /**
+     * Returns the batch whose user share currently applies. An incomplete batch uses the share of the previous batch.
+     */
     private int batch() {
         if (!(view.goal() instanceof RolloutGoal.Grow grow)) {
             return Integer.MAX_VALUE;
@@ -43,8 +45,8 @@ record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
     }
 
     /**
-     * The share while the release advances: that of the new version's pods, so that each pod gets the same load, within
-     * the weights of the previous batch and of this one.
+     * Returns the share while the release advances. It follows the new version's share of the pods, so that each pod
+     * gets the same load, clamped between the weights of the previous and the current batch.
      *
      * @param isSwitched whether the new version already gets all requests
      */
@@ -57,7 +59,8 @@ record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
             return TrafficPolicy.ALL;
         }
         if (view.terms().traffic().switches() && old > 0 && fresh > 0) {
-            // Earlier versions did not store that the check had passed. Their switch is kept while it is repeated.
+            // Earlier versions did not store that the check had passed, so keep their switch while the check is
+            // repeated.
             boolean passed = view.goal() instanceof RolloutGoal.Grow grow && grow.passed();
             return passed || isSwitched ? TrafficPolicy.ALL : 0;
         }
@@ -76,10 +79,10 @@ record TrafficShares(RolloutView view, RolloutView.RequestedPods after) {
     }
 
     /**
-     * The share during a rollback: what the old pods cannot serve at a quarter more than their usual load.
+     * Returns the share during a rollback: the load that the old pods cannot serve at 125 % of their usual load.
      *
-     * <p>Worked example: 10 pods are desired and 5 old ones serve. They take 62.5 %, which leaves 37.5 % for the new
-     * version. From 8 old pods on, it gets none.
+     * <p>For example, if 10 pods are desired and 5 old pods are serving, they take 62.5 %, which leaves 37.5 % for the
+     * new version. With 8 or more old pods, the new version gets none.
      */
     int backward() {
         int old = Math.min(view.old().available(), after.stable());

@@ -9,18 +9,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Waves that follow each other: those of one cluster in {@code sequence}, all of them in {@code even} and {@code fill}.
+ * A series of consecutive waves: those of one cluster in {@code sequence}, or all waves in {@code even} and
+ * {@code fill}.
  *
- * @param clusters whose waves they are, in order
- * @param passed how many waves have had their check and passed it
- * @param left whether this group alone rolls back, as {@code onFailure: continue} says
+ * @param clusters the clusters of the waves, in order
+ * @param passed how many waves have passed their check
+ * @param left whether only this group rolls back, because of {@code onFailure: continue}
  */
 public record WaveGroup(List<String> clusters, int passed, boolean left) {
     public WaveGroup {
         clusters = List.copyOf(clusters);
     }
 
-    /** The groups of a plan, in order, none begun. */
+    /** Returns the groups of a plan in order, all unstarted. */
     public static List<WaveGroup> of(Plan plan) {
         List<String> clusters = plan.request().clusters();
         if (plan.request().spread() != Spread.SEQUENCE) {
@@ -31,12 +32,12 @@ public record WaveGroup(List<String> clusters, int passed, boolean left) {
         return groups;
     }
 
-    /** Its waves in the plan. */
+    /** Returns this group's waves in the plan. */
     public List<Wave> waves(Plan plan) {
         return plan.waves().stream().filter(this::has).toList();
     }
 
-    /** The waves of each of the groups, which have no cluster in common; in one pass over the plan. */
+    /** Returns the waves of each group in one pass over the plan. The groups must have no cluster in common. */
     static List<List<Wave>> waves(List<WaveGroup> groups, Plan plan) {
         List<List<Wave>> all = new ArrayList<>();
         Map<String, List<Wave>> byCluster = new HashMap<>();

@@ -6,16 +6,15 @@ import io.jenkins.plugins.greyrelease.release.snapshot.RolloutView;
 import java.util.Optional;
 
 /**
- * The decisions about pods, which depend on the kind of workload, for one {@link #view}. {@link RolloutDecision} asks
- * for them after it has dealt with the lock, commands and pauses, and moves traffic before it carries them out. All
- * methods are pure.
+ * The workload-specific decisions about pods for one {@link #view}. {@link RolloutDecision} calls them after handling
+ * the lock, commands and pauses, and moves traffic before executing them. All methods are pure.
  */
 public interface WorkloadDecision {
     RolloutView view();
 
     /**
-     * What to do about objects of this release while no release has the lock, because it has ended here or a user has
-     * removed its labels; empty if there are none.
+     * Returns the action for this release's leftover objects while no release holds the lock, because the release has
+     * ended in the cluster or a user has removed its labels. Returns empty if there are none.
      */
     Optional<RolloutAction> withoutLock();
 
@@ -25,10 +24,13 @@ public interface WorkloadDecision {
     /** The reaction to a change by another client; empty if there is none. */
     Optional<RolloutAction> externalEdit();
 
-    /** The write that gives the app all its desired pods again; empty if it has them. */
+    /** Returns the write that restores the app's desired pod count, or empty if it is already met. */
     Optional<RolloutAction> restoreCapacity();
 
-    /** When a failed release is resumed, the write that accepts its failures so far; empty if none is due. */
+    /**
+     * Returns the write that accepts the existing failures when a failed release is resumed, or empty if none is
+     * needed.
+     */
     Optional<RolloutAction> acceptFailures();
 
     /** The highest batch that has started; 0 if none has. */

@@ -1,5 +1,5 @@
 /**
- * What to do next: in one cluster ({@code RolloutDecision}) and over all of them ({@code FleetDecision}). Pure
- * functions.
+ * Pure functions that decide the next action, in one cluster ({@code RolloutDecision}) and across the fleet
+ * ({@code FleetDecision}).
  */
 package io.jenkins.plugins.greyrelease.release.decide;

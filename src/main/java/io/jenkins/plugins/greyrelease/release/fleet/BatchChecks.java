@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Runs the checks of a release, one at a time. A person may skip one.
+ * Runs the checks of a release, one at a time. A user may skip a check.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class BatchChecks {
     private final ReleaseHooks hooks;
@@ -38,15 +38,14 @@ final class BatchChecks {
         this.serial = serial;
     }
 
-    /** The check that runs now. */
     Optional<Action.Check> running() {
         return Optional.ofNullable(running).map(Running::check);
     }
 
     /**
-     * Runs a check, unless another one runs or a person skipped this one. A check that throws counts as rejected.
+     * Runs a check, unless another is running or a user has skipped this one. A check that throws counts as rejected.
      *
-     * @return whether it has begun and has no answer yet
+     * @return whether the check has started and has no verdict yet
      */
     boolean begin(Action.Check check, Supplier<BatchReport> report, Consumer<Verdict> answer) {
         if (running != null) {
@@ -80,7 +79,7 @@ final class BatchChecks {
         return new Verdict.Unchecked(skipped.by() + " asked for the next batch");
     }
 
-    /** Skips the next check of this group: cancels it if it runs, otherwise does not begin it. */
+    /** Skips the next check of this group, and cancels it if it is already running. */
     void leaveOut(WaveGroup group, String by) {
         skipped = new Skipped(group.clusters(), group.passed(), by);
         if (running != null && skipped.is(running.check().group())) {
@@ -88,7 +87,7 @@ final class BatchChecks {
         }
     }
 
-    /** Cancels the check: the release no longer needs its answer. */
+    /** Cancels the running check, whose verdict is no longer needed. */
     void cancel() {
         if (running != null) {
             running.verdict().cancel(false);

@@ -22,9 +22,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The records of a release's clusters. Each gets lines from the moment when the release begins in its cluster.
+ * Manages the records of a release's clusters. Each record receives lines once the release starts in its cluster.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class ClusterRecords {
     private final String release;
@@ -60,7 +60,7 @@ final class ClusterRecords {
         });
     }
 
-    /** Writes to the record of every cluster that answers which others are left out, if any are. */
+    /** Writes the excluded clusters, if any, to the record of every reachable cluster. */
     void tellOfThoseLeftOut() {
         if (leftOut.isEmpty()) {
             return;
@@ -76,7 +76,10 @@ final class ClusterRecords {
                         + ". The next release of the app rolls back what is left there, and brings the new version");
     }
 
-    /** What the record keeps beside the lines: the origin only if this process begins the release. */
+    /**
+     * Returns the data that the record stores besides its lines. The origin is included only if this process starts the
+     * release.
+     */
     private static Map<String, String> beside(ReleaseStart.Result.Open open, RunningRelease.Parts parts) {
         Map<String, String> all = new TreeMap<>();
         ReleaseSpecJson.of(open.state().spec(), open.plan())
@@ -89,17 +92,17 @@ final class ClusterRecords {
         return all;
     }
 
-    /** The release has locked the cluster: its record may be written. */
+    /** Allows writes to a cluster's record, once the release has locked the cluster. */
     void open(String cluster) {
         records.get(cluster).open();
     }
 
-    /** The release begins in this cluster, or goes on there. */
+    /** Called when the release starts or resumes in this cluster. */
     void begin(String cluster) {
         publisher.begin(release, cluster, records.get(cluster));
     }
 
-    /** Finds out whether another release has begun without this cluster while the cluster was down. */
+    /** Checks whether another release has started without this cluster while it was down. */
     void whoeverWentOnWithout(String cluster, Consumer<String> found) {
         places.stream().filter(place -> !place.name().equals(cluster)).forEach(place -> ExcludedCluster.in(
                         place.cluster(), namespace, app)
@@ -112,9 +115,9 @@ final class ClusterRecords {
     }
 
     /**
-     * Ends the records: clusters in which the release has ended are no longer left out. After a rollback, clusters that
-     * were not changed get the line too: the next rollback may find only them reachable, and without the line it would
-     * go one version too far.
+     * Finalizes the records, so that clusters in which the release has ended are no longer listed as excluded. After a
+     * rollback, unchanged clusters also get the final line. The next rollback may be able to reach only those clusters,
+     * and without the line it would roll back one version too far.
      */
     void end(FleetState state) {
         if (state.intent() == Intent.BACK) {
@@ -122,7 +125,7 @@ final class ClusterRecords {
                     .filter(place -> state.standing(place.name()).stage() == Stage.UNTOUCHED)
                     .filter(place -> !state.standing(place.name()).unreachable())
                     .forEach(place -> {
-                        // another release may have begun there: keep its specification
+                        // Another release may have started in this cluster, so keep its specification.
                         ReleaseRecord record = made.apply(place, Map.of());
                         record.open();
                         publisher.begin(release, place.name(), record);

@@ -26,7 +26,7 @@ import java.util.TreeSet;
 /**
  * Publishes the events "cluster started" and "batch started".
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class ClusterTurns {
     private final ReleaseSpec spec;
@@ -34,7 +34,9 @@ final class ClusterTurns {
     private final String by;
     private final Set<String> started = new TreeSet<>();
 
-    /** @param places those in which the release had begun before get no "cluster started" again */
+    /**
+     * @param places the clusters; "cluster started" is not repeated for those in which the release had already started
+     */
     ClusterTurns(ReleaseSpec spec, RunningRelease.Parts parts, Collection<RolloutContext> places) {
         this.spec = spec;
         this.publisher = parts.publisher();
@@ -45,7 +47,7 @@ final class ClusterTurns {
                 .forEach(started::add);
     }
 
-    /** Publishes what begins with this goal; to be called before the cluster gets it. */
+    /** Publishes the start events that this goal implies. Call before the cluster is given the goal. */
     void tell(ClusterRollout rollout, RolloutGoal goal, FleetState state, boolean reverts) {
         String cluster = rollout.place().name();
         RolloutProgress standing = state.standing(cluster);

@@ -27,9 +27,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Publishes events to {@link ReleaseHooks} and to the records of the clusters in which the release has begun.
+ * Publishes events to {@link ReleaseHooks} and to the records of the clusters in which the release has started.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class EventPublisher {
     private static final Set<Kind> TOLD_VOTERS = EnumSet.of(
@@ -58,22 +58,19 @@ final class EventPublisher {
         this.log = log;
     }
 
-    /** From now on events go to this cluster's record too. */
+    /** Adds this cluster's record to the recipients of events. */
     void begin(String newRelease, String cluster, ReleaseRecord record) {
         release = newRelease;
         records.putIfAbsent(cluster, record);
     }
 
-    /**
-     * To be called before the release is opened again, with new records: the present ones write what they have and get
-     * no more events.
-     */
+    /** Flushes and drops the current records. Call before the release is reopened with new records. */
     void anew() {
         hurry();
         records.clear();
     }
 
-    /** Lets the records write what they have, without waiting for it: this process stops driving the release. */
+    /** Starts flushing the records without waiting, for when this process stops running the release. */
     void hurry() {
         records.values().forEach(ReleaseRecord::hurry);
     }
@@ -93,11 +90,10 @@ final class EventPublisher {
     /**
      * Publishes the end of the release.
      *
-     * @param reason the reason of the result
-     * @param takenBack what the record of a cluster keeps about a version that was rolled back there
+     * @param takenBack returns the details of a rolled-back version for a cluster's record
      */
     void end(ReleaseResult result, Message reason, Function<String, Optional<ObjectNode>> takenBack) {
-        // "RELEASED" would read as if a requested rollback had failed
+        // "RELEASED" would suggest that a requested rollback had failed.
         Object word = isRollback && result.outcome() == Outcome.RELEASED ? "RESTORED" : result.outcome();
         Message message = reason.text().isEmpty()
                 ? Message.of("event.ended-without-reason", "release {0}: {1}", result.release(), word)
@@ -114,12 +110,12 @@ final class EventPublisher {
                 (cluster, record) -> record.note(release, event, RolledBackVersion.KEY, takenBack.apply(cluster)));
     }
 
-    /** Publishes an event in one cluster; batch 0: none. */
+    /** Publishes an event in one cluster. Batch 0 means no batch. */
     void say(Kind kind, String cluster, int batch, String text) {
         say(kind, cluster, batch, Message.plain(text));
     }
 
-    /** Publishes an event in one cluster; batch 0: none. */
+    /** Publishes an event in one cluster. Batch 0 means no batch. */
     void say(Kind kind, String cluster, int batch, Message message) {
         Message shown = isRollback && message.code().equals("event.runs-new")
                 ? Message.of("event.runs-restored", "{0} runs the restored version", message.arg(0))
@@ -131,13 +127,13 @@ final class EventPublisher {
             soFar = List.copyOf(all.subList(Math.max(0, all.size() - MOST), all.size()));
         }
         tell(event);
-        // Single writes would fill the record and add nothing to the events about their result.
+        // Individual writes would fill the record and add nothing to the events that report their result.
         if (kind != Kind.WROTE && records.containsKey(cluster)) {
             records.get(cluster).note(release, event);
         }
     }
 
-    /** Publishes that the release begins in a cluster. */
+    /** Publishes the start of the release in a cluster. */
     void begins(String cluster, String text, ReleaseBeginning what) {
         ReleaseEvent event = new ReleaseEvent(scheduler.now(), Kind.CLUSTER_STARTED, Optional.of(cluster), 0, text);
         tell(event);
@@ -146,7 +142,10 @@ final class EventPublisher {
         }
     }
 
-    /** Notes that the check of a wave runs: somebody who looks at the clusters sees what the release waits for. */
+    /**
+     * Records that the check of a wave is running, so that a user who inspects the clusters sees what the release is
+     * waiting for.
+     */
     void checks(Wave wave) {
         String text = "check of batch " + wave.batch() + " of " + wave.batches() + " runs";
         wave.targets().stream()
@@ -163,7 +162,7 @@ final class EventPublisher {
                                         text)));
     }
 
-    /** Publishes the answer to a command that another process wrote as a label. */
+    /** Publishes the response to a command that another process wrote as a label. */
     void answered(String cluster, String label, CommandAnswer answer) {
         ReleaseEvent event = new ReleaseEvent(
                 scheduler.now(), Kind.ASKED, Optional.of(cluster), 0, answer.message(label), answer.outcome());
@@ -178,7 +177,7 @@ final class EventPublisher {
         hooks.event(event);
     }
 
-    /** Publishes a vote on a batch. Only clusters in which the release has begun note it. */
+    /** Publishes a vote on a batch, only for clusters in which the release has started. */
     void approval(Release.ApprovalNote note) {
         note.clusters().stream().filter(records::containsKey).forEach(cluster -> {
             ReleaseEvent event = new ReleaseEvent(
@@ -193,7 +192,7 @@ final class EventPublisher {
         return soFar;
     }
 
-    /** In words: who stopped the release, when, and what {@code onAbort} is. */
+    /** Describes who stopped the release, when, and the {@code onAbort} setting. */
     Message stopped(Message who, ReleaseSpec spec) {
         return Message.of(
                 "release.aborted-at",
@@ -203,7 +202,7 @@ final class EventPublisher {
                 ReleaseCommands.word(spec.failures().onAbort()));
     }
 
-    /** The reason of a verdict that is not good. */
+    /** Returns the reason for a rejected or aborted verdict. */
     Message against(ReleaseHooks.Verdict verdict, ReleaseSpec spec) {
         if (verdict instanceof ReleaseHooks.Verdict.Rejected no) {
 
@@ -212,7 +211,9 @@ final class EventPublisher {
         return stopped(((ReleaseHooks.Verdict.Aborted) verdict).message(), spec);
     }
 
-    /** The reason of a release whose check has failed. The log for administrators will leave out {@code why}. */
+    /**
+     * Returns the release's failure message for a failed check. The administrators' log omits the check's own reason.
+     */
     Message checkFailed(int batch, String cluster, Message why) {
         Message failure =
                 Message.of("release.check-failed", "check of batch {0} in {1} failed: {2}", batch, cluster, why);
@@ -220,7 +221,7 @@ final class EventPublisher {
         return failure;
     }
 
-    /** Completes when all records are written, or given up. */
+    /** Completes when all records have been written or their writes abandoned. */
     CompletableFuture<Void> flush() {
         return CompletableFuture.allOf(
                 records.values().stream().map(ReleaseRecord::flush).toArray(CompletableFuture<?>[]::new));

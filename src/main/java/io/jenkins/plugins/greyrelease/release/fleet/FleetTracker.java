@@ -27,9 +27,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Holds the state of a release. Events from clusters, checks and people change it; each change is published.
+ * Holds the state of a release, updates it on events from clusters, checks and users, and publishes each change.
  *
- * <p>Threads: everything happens on the release's own executor; getters may be called on any thread.
+ * <p>Confined to the release's executor, but getters may be called on any thread.
  */
 final class FleetTracker {
 
@@ -60,7 +60,7 @@ final class FleetTracker {
         state = next;
     }
 
-    /** Why the release rolls back, was stopped or is paused; empty if it simply goes on. */
+    /** Returns why the release is rolling back, stopped or paused, or empty if it is proceeding normally. */
     Message reason() {
         return reason;
     }
@@ -70,22 +70,21 @@ final class FleetTracker {
         return Message.of("release.paused", "{0}. Resume to go on, promote now, or roll back now", why);
     }
 
-    /** The message of the rollback. */
     Message rollsBack() {
         return Message.of("release.rolls-back", "rolls back in all clusters: {0}", reason);
     }
 
-    /** Why the release is paused, in words; empty if it is not. */
+    /** Returns why the release is paused, or empty if it is not. */
     Message pausedFor() {
         return pausedFor;
     }
 
-    /** Clusters that do not answer, or in which a person has to do something. */
+    /** Returns the clusters that are unreachable or need user action. */
     Set<String> troubled() {
         return Collections.unmodifiableSet(trouble.keySet());
     }
 
-    /** The batch goal that a cluster has now and has reached; empty if it has another goal, or is not there yet. */
+    /** Returns the cluster's current batch goal if it has been reached, and otherwise empty. */
     Optional<RolloutGoal.Grow> reachedGoal(String cluster) {
         return Optional.ofNullable(reachedGoals.get(cluster));
     }
@@ -100,7 +99,7 @@ final class FleetTracker {
         return leaving;
     }
 
-    /** Whether the pause is written to every cluster that takes writes. */
+    /** Whether the pause is written to every cluster that accepts writes. */
     boolean pauseIsWritten() {
         return rollouts.values().stream()
                 .filter(rollout -> rollout.goal() instanceof RolloutGoal.Pause)
@@ -115,12 +114,12 @@ final class FleetTracker {
         return ReleaseReports.status(rollouts, trouble, state.paused() ? pausedFor.text() : "");
     }
 
-    /** Why a cluster has not ended, in words; empty if that is not known here. */
+    /** Returns why a cluster has not finished, or empty if the tracker does not know. */
     Message standsFor(String cluster) {
         return trouble.getOrDefault(cluster, state.paused() ? pausedFor : Message.NONE);
     }
 
-    /** Sets why the release does not go on in a cluster; empty: it does. */
+    /** Sets why the release is blocked in a cluster. An empty message clears the problem. */
     void trouble(String cluster, Message text) {
         if (text.isEmpty()) {
             trouble.remove(cluster);
@@ -129,7 +128,6 @@ final class FleetTracker {
         }
     }
 
-    /** Pauses the release. */
     void pause(PauseReason pause, Message why) {
         pausedFor = why;
         still.clear();
@@ -137,7 +135,7 @@ final class FleetTracker {
         publisher.say(Kind.PAUSED, paused(why));
     }
 
-    /** Publishes what an earlier process left: a pause or a rollback. */
+    /** Publishes a pause or rollback inherited from an earlier process. */
     void begin(Message whyBack) {
         if (state.paused()) {
             Message why = state.pause().map(PauseReason::message).orElse(Message.NONE);
@@ -148,7 +146,7 @@ final class FleetTracker {
         }
     }
 
-    /** The run ends, the release stays where it is. */
+    /** Pauses the release in its current state because the run is ending. */
     void leave(String by) {
         leaving = true;
         reason = CommandLabel.rollbackReason(Command.ABORT, by);
@@ -159,7 +157,7 @@ final class FleetTracker {
         }
     }
 
-    /** Takes all clusters to the new version now, because a person said so. */
+    /** Promotes all clusters to the new version immediately, at a user's request. */
     void promote(String by) {
         pausedFor = Message.NONE;
         state = state.with(Intent.PROMOTE);
@@ -172,7 +170,7 @@ final class FleetTracker {
         rollouts.values().forEach(ClusterRollout::retry);
     }
 
-    /** Resumes the release, because a person said so. */
+    /** Resumes the release at a user's request. */
     void resume(String by) {
         pausedFor = Message.NONE;
         state = state.resumed();
@@ -188,8 +186,8 @@ final class FleetTracker {
     }
 
     /**
-     * Called when a cluster's labels say that the whole release rolls back. That write can come from a process that
-     * died, and reach the cluster after this process had read its labels.
+     * Called when a cluster's labels record that the whole release is rolling back. That write may come from a dead
+     * process, and arrive after this process has read the labels.
      */
     void toldToReturn(String cluster) {
         state = state.with(state.standing(cluster).toldToReturn());
@@ -198,7 +196,7 @@ final class FleetTracker {
         }
     }
 
-    /** Stops it as {@code onAbort} says. */
+    /** Aborts the release according to {@code onAbort}. */
     void abort(String by) {
         reason = publisher.stopped(CommandLabel.rollbackReason(Command.ABORT, by), spec);
         String where = rollouts.keySet().iterator().next();
@@ -208,12 +206,12 @@ final class FleetTracker {
         turn(FleetDecision.failed(state, where, spec.failures().onAbort()));
     }
 
-    /** Another process drives the release: this one leaves it alone. */
+    /** Records that another process has taken over the release. */
     void overtaken(String why) {
         reason = Message.plain(why);
     }
 
-    /** Sets a new state, and publishes a pause or rollback that begins with it. */
+    /** Sets a new state, and publishes any pause or rollback that it starts. */
     private void turn(FleetState next) {
         boolean turned = next.intent() == Intent.BACK && state.intent() != Intent.BACK;
         if (next.paused() && !state.paused()) {
@@ -226,17 +224,17 @@ final class FleetTracker {
             publisher.say(Kind.ROLLING_BACK, rollsBack());
             for (ClusterRollout rollout : rollouts.values()) {
                 if (rollout.place().already()) {
-                    // The new version ran here before: this release has nothing to roll back.
+                    // The cluster already ran the new version, so this release has nothing to roll back.
                     state = state.with(state.standing(rollout.place().name()).at(Stage.UNTOUCHED));
                 }
             }
         }
     }
 
-    /** Called when the app wants another number of pods. */
+    /** Called when the app's desired pod count changes. */
     void wants(String cluster, int desired) {
         RolloutProgress standing = state.standing(cluster);
-        // a cluster that is locked for the rollback reports its number before the lock is reported
+        // A cluster that is locked for the rollback reports its count before it reports the lock.
         boolean ended = standing.stage() == Stage.NEW && state.intent() != Intent.BACK;
         boolean changing = !ended && standing.stage() != Stage.OLD;
         if (changing && standing.desired() != desired) {
@@ -246,7 +244,7 @@ final class FleetTracker {
         }
     }
 
-    /** Called when a cluster has reached its goal, or cannot. */
+    /** Called when a cluster has reached its goal, or cannot reach it. */
     void settled(String cluster, RolloutGoal goal, RolloutAction outcome) {
         ClusterRollout rollout = rollouts.get(cluster);
         if (!goal.equals(rollout.goal())) {
@@ -290,7 +288,7 @@ final class FleetTracker {
                 state = state.with(rollout.reverts() ? standing.at(Stage.REGROWN) : standing.reached(batch(goal)));
             }
             case RESERVED -> state = state.with(standing.at(Stage.FORWARD));
-            // the reconciler that lost contact was replaced before it could report that the cluster answers again
+            // The reconciler that lost contact was replaced before it could report that the cluster is reachable again.
             case CLAIMED -> state = state.with(standing.at(Stage.CLAIMED).answering(true));
             case RETURNED -> state = rollout.reverts() ? state.with(standing.at(Stage.RETURNED)) : state;
             case NEW -> ended(rollout, rollout.reverts() ? Stage.OLD : Stage.NEW, reached.message());
@@ -307,8 +305,8 @@ final class FleetTracker {
         }
         WaveGroup group = state.groupOf(cluster);
         if (stage == Stage.OLD && state.intent() != Intent.BACK && !group.left()) {
-            // the previous process had given this group up; its write reached the cluster after this process had read
-            // the labels
+            // The previous process had abandoned this group, and its write arrived after this process had read the
+            // labels.
             state = state.left(group);
         }
     }
@@ -319,7 +317,7 @@ final class FleetTracker {
         String where = wave.targets().get(0).cluster();
         WaveGroup group = state.groupOf(where);
         if (state.intent() != Intent.FORWARD || group.left()) {
-            // the release rolls back or was promoted: the answer no longer matters
+            // The release is rolling back or was promoted, so the verdict no longer matters.
             return;
         }
         if (verdict instanceof Verdict.Marked marked) {

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Carries out commands that another process wrote as a label on a Deployment.
+ * Executes commands that another process wrote as a label on a Deployment.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class LabelCommands {
     private static final Set<Command> BACK = EnumSet.of(Command.ROLL_BACK_NOW, Command.ABORT);
@@ -36,11 +36,10 @@ final class LabelCommands {
     }
 
     /**
-     * Carries a command out, or refuses it. A command that leaves clusters out makes the release open again without
-     * them. Opening finds the release by the locks of the other clusters. Where none is locked yet, the rollback locks
-     * one first.
+     * Executes or rejects a command. A command that excludes clusters reopens the release without them. Reopening finds
+     * the release by its locks in the other clusters, so if none is locked yet, the rollback locks one first.
      *
-     * @return false if the release is opened again
+     * @return false if the release is reopened
      */
     boolean carryOut(String cluster, String label) {
         boolean leaves = CommandLabel.leavesOut(label);
@@ -64,7 +63,7 @@ final class LabelCommands {
         return parts.owner().leavesOut(rollouts.get(cluster).place().cluster(), label);
     }
 
-    /** To be called after each step. */
+    /** Call after each step. */
     void settle() {
         if (isLocked()) {
             Runnable now = leaving;
@@ -73,7 +72,7 @@ final class LabelCommands {
         }
     }
 
-    /** Whether a cluster that answers is locked by the release. */
+    /** Whether the release has locked a reachable cluster. */
     private boolean isLocked() {
         return tracker.state().standings().values().stream()
                 .anyMatch(each -> !each.unreachable() && !UNLOCKED.contains(each.stage()));

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Commands of operators before the release has begun: the last one counts.
+ * Holds operator commands received before the release has started. The last command wins.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class PendingCommands {
     private final String app;
@@ -17,11 +17,11 @@ final class PendingCommands {
         this.app = app;
     }
 
-    /** A command and who gave it. */
+    /** A command and the user who issued it. */
     record Given(Command command, String by) {}
 
     /**
-     * Accepts a command, or refuses it.
+     * Accepts or rejects a command.
      *
      * @param takesBack whether another release is being rolled back first
      */
@@ -44,7 +44,7 @@ final class PendingCommands {
                 });
     }
 
-    /** Whether the release is to pause before its first batch. */
+    /** Whether the release should pause before its first batch. */
     boolean waits() {
         return last.filter(given -> given.command() == Command.PAUSE).isPresent();
     }
@@ -54,12 +54,11 @@ final class PendingCommands {
         return last.filter(given -> given.command() != Command.PAUSE);
     }
 
-    /** Whether it was stopped. */
     boolean stopped() {
         return stop().isPresent();
     }
 
-    /** Who gave the last command; empty if nobody did. */
+    /** Returns the user who issued the last command, or an empty string if there is none. */
     String by() {
         return last.map(Given::by).orElse("");
     }

@@ -18,10 +18,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Carries out operators' commands on a release that has begun. Each is answered in a sentence, or refused with the
- * reason and what to do instead.
+ * Executes operator commands on a started release. Each command gets a one-sentence response, or is rejected with the
+ * reason and an alternative.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class ReleaseCommands {
     private final FleetTracker tracker;
@@ -36,7 +36,7 @@ final class ReleaseCommands {
         this.name = "release " + release + " of " + spec.app();
     }
 
-    /** A command that cannot be carried out now. */
+    /** A command that cannot be executed in the current state. */
     static final class Refused extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 
@@ -46,10 +46,10 @@ final class ReleaseCommands {
     }
 
     /**
-     * Carries a command out.
+     * Executes a command.
      *
-     * @return what will happen, in a sentence
-     * @throws Refused with the reason and what to do instead
+     * @return a sentence that describes what will happen
+     * @throws Refused with the reason and an alternative
      */
     String give(Command command, String by) {
         return switch (command) {
@@ -63,10 +63,10 @@ final class ReleaseCommands {
     }
 
     /**
-     * Carries out the command in a cluster's label.
+     * Executes the command in a cluster's label.
      *
      * @param label value of {@code ReleaseLabels.ASKED}
-     * @return what will happen, or why nothing does
+     * @return what will happen, or why the command was rejected
      */
     CommandAnswer byLabel(String label) {
         Optional<CommandLabel> order = CommandLabel.read(label);
@@ -84,7 +84,7 @@ final class ReleaseCommands {
         }
     }
 
-    /** Why a release that has ended takes no commands. */
+    /** Returns the rejection message for a command to a release that has ended. */
     static String ended(String release, Command command) {
         return "release " + release + " has ended; "
                 + (command == Command.ROLL_BACK_NOW
@@ -189,7 +189,7 @@ final class ReleaseCommands {
         return name + " was stopped: onAbort is " + word(spec.failures().onAbort());
     }
 
-    /** As a Jenkinsfile has it. */
+    /** Returns the policy as written in a Jenkinsfile. */
     static String word(OnFailure policy) {
         return policy.name().toLowerCase(Locale.ROOT);
     }

@@ -26,16 +26,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Carries out releases, many at once, on the threads of one scheduler. Thread-safe. */
+/** Runs many releases concurrently on the threads of one scheduler. Thread-safe. */
 public final class ReleaseEngine implements Releases {
     private final ProcessContext engine;
     private final List<Running> running = new ArrayList<>();
 
     /**
-     * @param fleets supplies the clusters as they are configured now; called when a release begins
-     * @param registries likewise the registries that images may come from
-     * @param extensions what is installed
-     * @param holder names this process in leases: controller URL and run; a nonce is added
+     * @param fleets supplies the current cluster configuration; called when a release starts
+     * @param registries supplies the current configuration of the image registries
+     * @param holder identifies this process in Leases by controller URL and run; a nonce is appended
      */
     public ReleaseEngine(
             Supplier<Fleet> fleets,
@@ -60,7 +59,7 @@ public final class ReleaseEngine implements Releases {
         this.engine = engine;
     }
 
-    /** An engine as this one, whose Leases the next process on this machine may take over as soon as this one died. */
+    /** Returns a copy whose Leases the next process on this machine may take over as soon as this process has died. */
     public ReleaseEngine provenBy(ProcessProof proof) {
         return new ReleaseEngine(new ProcessContext(
                 engine.fleets(),
@@ -74,28 +73,28 @@ public final class ReleaseEngine implements Releases {
                 engine.strategy()));
     }
 
-    /** With the product's own extensions. */
+    /** Uses the built-in extensions. */
     public ReleaseEngine(
             Supplier<Fleet> fleets, Supplier<Registries> registries, Scheduler scheduler, Ids ids, String holder) {
         this(fleets, registries, scheduler, ids, Extensions.INCLUDED, holder);
     }
 
-    /** Without registries, too: tags are not resolved. */
+    /** Uses the built-in extensions and no registries, so tags are not resolved. */
     public ReleaseEngine(Supplier<Fleet> fleets, Scheduler scheduler, Ids ids, String holder) {
         this(fleets, () -> Registries.NONE, scheduler, ids, holder);
     }
 
-    /** A release that this process drives, or is about to. */
+    /** A release that this process owns or is about to own. */
     private record Running(ReleaseLifecycle actor, ReleaseSpec spec, ReleaseOrigin origin) {
 
-        /** Whether it releases the same app and may share a cluster with this one. */
+        /** Whether the requested release is for the same app and shares a cluster with this one. */
         boolean isInTheWayOf(ReleaseSpec asked) {
             return spec.app().equals(asked.app())
                     && spec.namespace().equals(asked.namespace())
                     && !Collections.disjoint(spec.clusters(), asked.clusters());
         }
 
-        /** Whether it was asked for the same: version, clusters, plan and policy. */
+        /** Whether the requested release has the same version, clusters, plan and policy. */
         boolean isSameAs(ReleaseSpec asked) {
             return PlanBinding.of(spec).hash().equals(PlanBinding.of(asked).hash());
         }
@@ -130,15 +129,19 @@ public final class ReleaseEngine implements Releases {
     }
 
     /**
-     * Rolls back the release of an app that is under way, whatever it releases: the clusters alone say what to do.
+     * Rolls back an app's in-progress release, whatever its version, using only the state in the clusters.
      *
-     * @param like gives the app, namespace and clusters, and how many pods may be missing or extra meanwhile
+     * @param like provides the app, namespace and clusters, and how many pods may be missing or extra during the
+     *     rollback
      */
     public Release takeBack(ReleaseSpec like, ReleaseHooks hooks) {
         return takeBack(like, hooks, IfBusyChoice.TAKE_BACK);
     }
 
-    /** As {@link #takeBack}, but only in these clusters: the release has ended in the others without them. */
+    /**
+     * Like {@link #takeBack}, but only in the given clusters, which were excluded from a release that has ended in the
+     * others.
+     */
     public Release takeBackThere(ReleaseSpec like, ReleaseHooks hooks) {
         return takeBack(like, hooks, IfBusyChoice.TAKE_BACK_THERE);
     }
@@ -155,9 +158,9 @@ public final class ReleaseEngine implements Releases {
     }
 
     /**
-     * Registers a release, unless it is to be refused.
+     * Registers a release, unless it will be rejected.
      *
-     * @return releases of the same app that may share a cluster with it
+     * @return the conflicting releases: those of the same app that share a cluster with it
      */
     private List<Running> enter(ReleaseLifecycle actor, ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy) {
         Running mine = new Running(
@@ -178,7 +181,7 @@ public final class ReleaseEngine implements Releases {
         return before.stream().map(Running::words).collect(Collectors.joining("; "));
     }
 
-    /** How many releases are under way. */
+    /** Returns the number of releases in progress. */
     public int running() {
         synchronized (running) {
             return running.size();

@@ -30,20 +30,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * What a release would do if it began now: the plan for the present pods of the clusters, after the same preflight.
- * Nothing is changed anywhere: writes are dry runs on the servers.
+ * Predicts what a release would do if it started now: runs the same preflight and plans for the clusters' current pods.
+ * Changes nothing, because all writes are server-side dry runs.
  *
- * @param plan the plan; its hash is that of the release; empty if it would be refused
- * @param underWay id of the release that this one would continue; empty: it would be a new one
- * @param remarks the version that a rollback leads to; clusters that pull the new images from another registry than the
- *     named one, that allow missing pods, or that differ from the manifest outside the pod template
- * @param fromElsewhere images of another repository than those that run, or without a tag
- * @param unproven what could not be checked and would not stop the release
+ * @param plan the plan, with the hash that the release would have; empty if the release would be rejected
+ * @param underWay the ID of the release that would be resumed; empty for a new release
+ * @param remarks the target of a rollback, and the clusters that pull the new images from another registry, allow
+ *     missing pods, or differ from the manifest outside the pod template
+ * @param fromElsewhere images that have no tag or come from another repository than the running ones
+ * @param unproven warnings about what could not be checked; these do not stop the release
  * @param checksLeft see {@code Release.checksLeft}
- * @param already clusters that run the new version
- * @param problems why the release would not begin
- * @param answered whether all clusters answered without an error
- * @param running what each cluster runs now
+ * @param already clusters that already run the new version
+ * @param problems why the release would not start
+ * @param answered whether all clusters responded without an error
+ * @param running the version that each cluster currently runs
  */
 public record ReleaseForecast(
         Optional<Plan> plan,
@@ -66,7 +66,9 @@ public record ReleaseForecast(
         running = Map.copyOf(running);
     }
 
-    /** Asks clusters and registries; never fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}. */
+    /**
+     * Queries clusters and registries. Never fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}.
+     */
     public static CompletableFuture<ReleaseForecast> of(
             Fleet fleet, Registries registries, ReleaseSpec spec, Scheduler scheduler, Ids ids, Extensions extensions) {
         ProcessContext engine = new ProcessContext(
@@ -92,7 +94,7 @@ public record ReleaseForecast(
         });
     }
 
-    /** With the lines in which the configuration changes. */
+    /** Builds the forecast, including the changed lines of the configuration. */
     private static CompletableFuture<ReleaseForecast> withConfig(ReleaseStart.Result result) {
         return result instanceof ReleaseStart.Result.Open open
                 ? ConfigChanges.of(open.state().spec(), open.places().values()).thenApply(lines -> of(result)
@@ -146,7 +148,7 @@ public record ReleaseForecast(
                 : refused(((ReleaseStart.Result.Unanswered) result).problems(), false);
     }
 
-    /** What each cluster runs when a release is opened. */
+    /** Returns the version that each cluster runs when a release is opened. */
     public static Map<String, RunningVersion> running(ReleaseStart.Result.Open open) {
         Map<String, RunningVersion> running = new TreeMap<>();
         open.places().forEach((name, place) -> (place.already() ? place.fresh() : place.old())
@@ -155,7 +157,7 @@ public record ReleaseForecast(
         return running;
     }
 
-    /** Remarks; for a rollback, the chosen version comes first. */
+    /** Returns the remarks. For a rollback, the target version comes first. */
     private static List<String> remarks(ReleaseStart.Result.Open open) {
         ReleaseSpec spec = open.state().spec();
         Stream<String> chosen = spec.change() instanceof ReleaseSpec.Change.Earlier

@@ -38,10 +38,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * One release from preflight to end. Everything happens one after another on the release's own serial executor; no
- * thread blocks.
- */
+/** One release from preflight to its end. All work runs on the release's own serial executor, and no thread blocks. */
 final class ReleaseLifecycle implements Release {
     private final ProcessContext engine;
     private final ReleaseSpec spec;
@@ -54,15 +51,15 @@ final class ReleaseLifecycle implements Release {
     private final RunningRelease.Parts parts;
     private final ReleaseOpener opener;
     private IfBusyChoice opening = IfBusyChoice.REFUSE;
-    /** Why the release rolls back; kept for when it is opened again. */
+    /** The reason for the rollback, kept in case the release is reopened. */
     private Message reason = Message.NONE;
-    /** Commands that leave clusters out and for which the release was opened again already. */
+    /** The cluster-excluding commands for which the release has already been reopened. */
     private final Set<String> leavings = new HashSet<>();
 
     private boolean superseded;
     private volatile String id = "";
     private volatile RunningRelease running;
-    /** The clusters as they were when the release began or went on. */
+    /** The clusters as they were when the release started or resumed. */
     private volatile Collection<RolloutContext> places = List.of();
 
     private volatile CompletableFuture<List<String>> config = CompletableFuture.completedFuture(List.of());
@@ -80,17 +77,17 @@ final class ReleaseLifecycle implements Release {
         this.opener = new ReleaseOpener(spec, parts, serial, early, new Beginning());
     }
 
-    /** Begins; to be called once. */
+    /** Starts the release. Call only once. */
     void start(IfBusyChoice choice) {
         serial.execute(() -> opener.open(choice));
     }
 
-    /** Ends the release before anything was changed. */
+    /** Rejects the release before anything is changed. */
     void refuse(String why) {
         serial.execute(() -> ended(Outcome.REFUSED, Message.plain(why)));
     }
 
-    /** Whether it was refused because the release to roll back is no longer under way. */
+    /** Whether this rollback was rejected because its release is no longer in progress. */
     boolean gone() {
         return opener.gone();
     }
@@ -276,7 +273,7 @@ final class ReleaseLifecycle implements Release {
                         Outcome.OPEN,
                         Message.plain("release " + id + " is not under way any more: somebody else has ended it"));
             } else {
-                // a release that has begun once is opened again, whatever its clusters run by now
+                // A release that has already started is reopened, whatever its clusters run by now.
                 List<String> objections = open.attached() || !id.isEmpty()
                         ? List.of()
                         : hooks.objections(open.state().plan(), ReleaseForecast.running(open));
@@ -288,14 +285,14 @@ final class ReleaseLifecycle implements Release {
             }
         }
 
-        /** Whether the release has ended in all clusters that are not left out. */
+        /** Whether the release has ended in all clusters that are not excluded. */
         private boolean over(ReleaseStart.Result.Open open) {
             return open.places().values().stream().allMatch(RolloutContext::already);
         }
 
         @Override
         public void refuse(Message why) {
-            // a release that has begun cannot end as refused
+            // A release that has started cannot end as rejected.
             ended(id.isEmpty() ? Outcome.REFUSED : Outcome.OPEN, why);
         }
     }
@@ -318,7 +315,7 @@ final class ReleaseLifecycle implements Release {
         early.stop().ifPresent(given -> running.command(given.command(), given.by(), new CompletableFuture<>()));
     }
 
-    /** Detaches from the clusters and opens the release again, as another process would that continues it. */
+    /** Detaches from the clusters and reopens the release, the same way as another process would resume it. */
     private final class Reopening implements ReleaseReopening {
         @Override
         public void answers(String cluster) {
@@ -372,7 +369,7 @@ final class ReleaseLifecycle implements Release {
     }
 
     /**
-     * Ends the release after an error in this program. Nothing more is written; a new run continues from the clusters'
+     * Ends the release after a bug in this program. Nothing more is written; a new run resumes from the clusters'
      * labels.
      */
     private void broken(RuntimeException error) {

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.logging.Level;
 
 /**
- * Logs one release for administrators: its start, pauses and end, and with level {@code FINE} each batch and write.
- * Leaves out the messages of failed checks: they may contain credentials, which only the log of the run hides.
+ * Logs one release for administrators: its start, pauses and end, and at level {@code FINE} each batch and write. Omits
+ * the messages of failed checks, because they may contain credentials that only the run's log masks.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class ReleaseLog {
     private static final AdminLog LOG = new AdminLog(ReleaseLog.class);
@@ -23,20 +23,19 @@ final class ReleaseLog {
 
     private final ReleaseSpec spec;
     private final String by;
-    /** The messages of {@link #leaveOut}; the longest first, since one may begin with another. */
+    /** The messages passed to {@link #leaveOut}, longest first because one may be a prefix of another. */
     private final List<Message> failures = new ArrayList<>();
 
     private String release = "";
-    /** The last message about a cluster that does not answer, or answers again. */
+    /** The last message about a cluster becoming unreachable or reachable. */
     private String silence = "";
 
-    /** @param by who asked for it; empty: not known */
+    /** @param by the requester of the release; empty if unknown */
     ReleaseLog(ReleaseSpec spec, String by) {
         this.spec = spec;
         this.by = by;
     }
 
-    /** Sets the id of the release. */
     void named(String id) {
         release = id;
     }
@@ -49,23 +48,22 @@ final class ReleaseLog {
         }
     }
 
-    /** Logs an event. */
     void event(ReleaseEvent event) {
         boolean known = event.text().equals(silence);
         if (event.kind() == Kind.UNREACHABLE || event.kind() == Kind.REACHABLE) {
             silence = event.text();
         }
-        // comes again with each attempt while a cluster is down
+        // The same event repeats with each attempt while a cluster is down.
         Level level = known ? Level.FINE : level(event.kind());
         LOG.line(level, () -> place(event.cluster().orElseGet(this::clusters)) + words(event));
     }
 
-    /** Logs that this process stops driving the release. */
+    /** Logs that this process has stopped running the release. */
     void left(String why) {
         LOG.line(Level.INFO, () -> place(clusters()) + "left open: " + withoutVerdicts(why));
     }
 
-    /** Logs an error in this program, which stopped the release. */
+    /** Logs a bug in this program that stopped the release. */
     void broken(RuntimeException error) {
         LOG.defect(error, () -> place(clusters()) + "an error in the program stopped it; please report this");
     }
@@ -85,7 +83,7 @@ final class ReleaseLog {
             return "the check of batch " + event.batch() + " failed" + ELSEWHERE;
         }
         if (event.kind() == Kind.STARTED || event.kind() == Kind.ATTACHED) {
-            // without the plan, which may be long
+            // Omit the plan, which may be long.
             return event.text().lines().findFirst().orElse("") + (by.isEmpty() ? "" : "; asked for by " + by);
         }
         return withoutVerdicts(event.text());

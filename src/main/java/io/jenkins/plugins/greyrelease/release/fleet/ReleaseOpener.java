@@ -28,15 +28,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * Tries to open a release until it begins or is refused. Asks clusters again that do not answer, and rolls back another
- * release that is in the way if that is allowed.
+ * Tries to open a release until it starts or is rejected. Retries unreachable clusters, and rolls back a conflicting
+ * release if that is allowed.
  *
- * <p>Threads: everything happens on the release's own executor; {@link #other} may be called on any thread.
+ * <p>Confined to the release's executor; {@link #other} may be called on any thread.
  */
 final class ReleaseOpener {
-    /** Ten minutes of asking clusters that do not answer before a release has begun. */
+    /** Allows ten minutes of retries for unreachable clusters before a release has started. */
     private static final int MOST_OPENINGS = 20;
-    /** How long a rollback waits before it asks clusters that did not answer for the last time. */
+    /** How long a rollback waits before its final retry of unreachable clusters. */
     private static final Duration SOON = Duration.ofSeconds(10);
 
     private final ProcessContext engine;
@@ -49,25 +49,25 @@ final class ReleaseOpener {
     private final Set<String> without = new ConcurrentSkipListSet<>();
     /** Clusters that the release stopped waiting for, with the consequence for each. */
     private final Map<String, String> abandoned = new TreeMap<>();
-    /** Why it could not be opened, as the log says. */
+    /** The last logged reason why the release could not be opened. */
     private String told = "";
 
     private int opened;
     private boolean closed;
-    /** Whether the release to roll back was no longer under way. */
+    /** Whether the release to roll back was no longer in progress. */
     private volatile boolean gone;
-    /** The other release while it is rolled back. */
+    /** The conflicting release while it is being rolled back. */
     private volatile ReleaseLifecycle other;
 
     /** Receives the result. */
     interface Door {
-        /** Whether the release is known to have begun, in this process or in an earlier one. */
+        /** Whether the release is known to have started, in this process or in an earlier one. */
         boolean hasBegun();
 
-        /** The release may begin, or go on. */
+        /** The release may start or resume. */
         void begin(ReleaseStart.Result.Open open, IfBusyChoice choice);
 
-        /** The release may not begin. */
+        /** The release may not start. */
         void refuse(Message why);
 
         default void refuse(String why) {
@@ -86,12 +86,12 @@ final class ReleaseOpener {
         this.door = door;
     }
 
-    /** The other release that is rolled back first; empty: none is. */
+    /** Returns the conflicting release that is being rolled back first, if any. */
     Optional<ReleaseLifecycle> other() {
         return Optional.ofNullable(other);
     }
 
-    /** Whether it was to roll back a release that is no longer under way. */
+    /** Whether the release to roll back was no longer in progress. */
     boolean gone() {
         return gone;
     }
@@ -111,18 +111,18 @@ final class ReleaseOpener {
                 result.message());
     }
 
-    /** Stops opening, and stops driving the rollback of the other release. */
+    /** Stops opening, and detaches from the rollback of the conflicting release. */
     CompletableFuture<Void> close() {
         closed = true;
         return other().map(ReleaseLifecycle::detach).orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
-    /** Leaves these clusters out from now on. */
+    /** Excludes these clusters from all further attempts. */
     void leaveOut(List<ExcludedCluster> clusters) {
         clusters.stream().map(ExcludedCluster::cluster).forEach(without::add);
     }
 
-    /** Runs preflight in all clusters, and does what follows from it. */
+    /** Runs preflight in all clusters and acts on the result. */
     void open(IfBusyChoice choice) {
         CompletableFuture<ReleaseStart.Result> opening = takesBack(choice)
                 ? new SupersededRelease(engine, spec, choice == IfBusyChoice.TAKE_BACK_THERE)
@@ -175,8 +175,8 @@ final class ReleaseOpener {
     }
 
     /**
-     * Refuses the release, but first deletes Leases of a process that died before it changed anything: nobody else
-     * would.
+     * Rejects the release, but first deletes the Leases of a process that died before changing anything. Nothing else
+     * would clean them up.
      */
     private void refused(Message why) {
         LeaseCleanup.sweep(spec, engine, serial)
@@ -184,8 +184,8 @@ final class ReleaseOpener {
     }
 
     /**
-     * Tries again later. A release under way is tried for as long as it takes, one that has not begun only
-     * {@link #MOST_OPENINGS} times. A rollback begins after the second try, without the clusters that do not answer.
+     * Schedules a retry. A release in progress is retried indefinitely, and one that has not started only
+     * {@link #MOST_OPENINGS} times. A rollback starts after the second attempt, without the unreachable clusters.
      */
     private void again(ReleaseStart.Result.Unanswered unanswered, IfBusyChoice choice) {
         String problems = Message.list(unanswered.problems()).text();
@@ -226,7 +226,7 @@ final class ReleaseOpener {
         engine.scheduler().after(pause, () -> serial.execute(() -> open(choice)));
     }
 
-    /** Rolls back another release of the app that this process does not drive; then this one begins. */
+    /** Rolls back another release of the app that this process does not own, and then starts this release. */
     private void takeBack(String release, ReleaseSpec there, IfBusyChoice how, IfBusyChoice then) {
         ReleaseLifecycle before = new ReleaseLifecycle(engine, there, new SupersededHooks(hooks));
         other = before;

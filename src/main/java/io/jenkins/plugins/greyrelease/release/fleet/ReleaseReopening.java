@@ -2,16 +2,16 @@ package io.jenkins.plugins.greyrelease.release.fleet;
 
 import io.jenkins.plugins.greyrelease.kube.Cluster;
 
-/** Opens the release again when the set of its clusters changes. */
+/** Reopens the release when its set of clusters changes. */
 interface ReleaseReopening {
-    /** Called when a cluster answers that did not when the rollback began. */
+    /** Called when a cluster that was unreachable at the start of the rollback becomes reachable. */
     void answers(String cluster);
 
     /**
-     * Called for a command that leaves clusters out. Returns whether the release is opened again; it then finds the
-     * same command once more.
+     * Called for a command that excludes clusters.
      *
-     * @param in the cluster with the command; its record names those that are left out
+     * @param in the cluster with the command; its record lists the excluded clusters
+     * @return whether the release is reopened, in which case it receives the same command again
      */
     boolean leavesOut(Cluster in, String order);
 }

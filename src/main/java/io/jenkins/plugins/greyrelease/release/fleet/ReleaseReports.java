@@ -63,7 +63,7 @@ final class ReleaseReports {
     }
 
     /**
-     * The remark of a release that ended well but had nothing to do; otherwise empty.
+     * Returns the remark for a successful release that had nothing to do, and otherwise an empty string.
      *
      * @param nothing see {@code ReleaseStart.Result.Open}
      */
@@ -74,7 +74,7 @@ final class ReleaseReports {
         return nothing.isEmpty() ? "nothing to release: the new version ran already in every cluster" : nothing;
     }
 
-    /** What the record of each cluster keeps about a version that was rolled back there. */
+    /** Returns, for each cluster, the record entry about a version that was rolled back there. */
     static Function<String, Optional<ObjectNode>> takenBack(
             Outcome outcome, ReleaseSpec spec, Map<String, ClusterRollout> rollouts) {
         return cluster -> {
@@ -85,7 +85,7 @@ final class ReleaseReports {
         };
     }
 
-    /** The new version, remarks such as another registry for some clusters, and the plan. */
+    /** Describes the new version, remarks such as a different registry for some clusters, and the plan. */
     static String plan(FleetState state, Collection<ClusterRollout> rollouts) {
         List<String> lines =
                 new ArrayList<>(List.of(PlanBinding.change(state.spec().change())));
@@ -104,7 +104,7 @@ final class ReleaseReports {
         return paused.isEmpty() ? lines : paused + "\n" + lines;
     }
 
-    /** What the check of a wave is given. */
+    /** Builds the input for the check of a wave. */
     static BatchReport report(String release, FleetState state, Wave wave, Map<String, ClusterRollout> rollouts) {
         List<BatchReport.Place> places = wave.targets().stream()
                 .map(target -> {

@@ -31,10 +31,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * A release that has begun. Asks {@link FleetDecision} what to do next, gives each {@link ClusterRollout} its goal, and
+ * A started release. Gets the next actions from {@link FleetDecision}, gives each {@link ClusterRollout} its goal, and
  * runs checks and soaks.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class RunningRelease {
     private final ReleaseSpec spec;
@@ -56,7 +56,7 @@ final class RunningRelease {
     private CompletableFuture<Void> noted = new CompletableFuture<>();
     private boolean closed;
 
-    /** What the parts of a running release share. */
+    /** The dependencies shared by the components of a running release. */
     record Parts(
             ProcessContext engine,
             Executor serial,
@@ -131,7 +131,7 @@ final class RunningRelease {
         return tracker.reason();
     }
 
-    /** Stops driving the release; writes nothing more. */
+    /** Stops running the release and writes nothing more. */
     void detach() {
         closed = true;
         shifts.fail(new Release.DetachedException(release));
@@ -142,7 +142,9 @@ final class RunningRelease {
         rollouts.values().forEach(ClusterRollout::detach);
     }
 
-    /** As {@link #detach}, and releases the Leases, so that the next process need not wait until they expire. */
+    /**
+     * Like {@link #detach}, but also releases the Leases, so that the next process need not wait for them to expire.
+     */
     CompletableFuture<Void> letGo() {
         detach();
         return CompletableFuture.allOf(
@@ -150,15 +152,15 @@ final class RunningRelease {
     }
 
     /**
-     * As {@link #detach}, because the release is opened again with other clusters. Cancels a check that runs; the
-     * reopened release asks for it again.
+     * Like {@link #detach}, for when the release is reopened with different clusters. Cancels a running check, which
+     * the reopened release starts again.
      */
     void makeWay() {
         checks.cancel();
         detach();
     }
 
-    /** Carries out an operator's command. A pause is answered when it is written to the clusters. */
+    /** Executes an operator's command. The response to a pause completes once the pause is written to the clusters. */
     void command(Command command, String by, CompletableFuture<String> answer) {
         if (closed) {
             answer.completeExceptionally(new ReleaseCommands.Refused("release " + release + " is about to end"));
@@ -205,7 +207,7 @@ final class RunningRelease {
             thenStep(() -> records.open(cluster));
         }
 
-        /** A release that has changed nothing yet is refused. Otherwise it pauses in this cluster. */
+        /** Rejects the release if it has changed nothing yet, and otherwise pauses it in this cluster. */
         @Override
         public void occupied(String description) {
             if (!closed && hasChangedNothing()) {
@@ -266,7 +268,7 @@ final class RunningRelease {
         @Override
         public void commandReceived(String label) {
             if (!closed) {
-                // The event comes in the middle of a reconciliation, which has to finish first.
+                // The event arrives in the middle of a reconciliation, which has to finish first.
                 parts.serial().execute(() -> asked(cluster, label));
             }
         }
@@ -313,7 +315,7 @@ final class RunningRelease {
         over(why, Outcome.REFUSED);
     }
 
-    /** Ends the release here, because another process drives it or another release has replaced it. */
+    /** Ends the release in this process, because another process owns it or another release has replaced it. */
     private void over(String why, Outcome outcome) {
         if (!closed) {
             tracker.overtaken(why);
@@ -345,7 +347,9 @@ final class RunningRelease {
         settle();
     }
 
-    /** Starts soaks before the goals are given, so that one write stores both the passed check and the soak's end. */
+    /**
+     * Starts soaks before the goals are assigned, so that one write stores both the passed check and the soak's end.
+     */
     private FleetActions decide() {
         FleetActions orders = FleetDecision.next(tracker.state());
         boolean started = false;
@@ -355,7 +359,9 @@ final class RunningRelease {
         return started ? FleetDecision.next(tracker.state()) : orders;
     }
 
-    /** Answers a pause that is written now, ends a stopped run, and cancels a check that is no longer needed. */
+    /**
+     * Completes a pause command once it is written, ends a stopped run, and cancels a check that is no longer needed.
+     */
     private void settle() {
         labelCommands.settle();
         shifts.settle();
@@ -391,7 +397,7 @@ final class RunningRelease {
     }
 
     /**
-     * Whether another check has to run first. The host still runs the block that was running before a restart, and the
+     * Whether another check has to run first. After a restart, the host is still running the previous block, and the
      * check of another cluster would interrupt it.
      */
     private boolean yieldsToInterrupted(Action.Check check) {

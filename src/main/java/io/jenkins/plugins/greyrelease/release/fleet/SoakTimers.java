@@ -13,9 +13,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Timers of clusters in the soak: they run at full size for a while before the old version goes.
+ * Times the soak of each cluster, during which the canary runs at full size before the old version is removed.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class SoakTimers {
     private final RunningRelease.Parts parts;
@@ -33,9 +33,9 @@ final class SoakTimers {
     }
 
     /**
-     * Starts a soak, or continues that of an earlier process.
+     * Starts a soak, or resumes the soak of an earlier process.
      *
-     * @return whether the timer was started by this call
+     * @return whether this call started the timer
      */
     boolean start(Action.Soak soak) {
         String cluster = soak.cluster();
@@ -67,8 +67,8 @@ final class SoakTimers {
     }
 
     /**
-     * The hold of a blue-green release counts from when the gateways have switched. A soak of an earlier process
-     * continues only after this process has seen that the pods are still healthy.
+     * The hold of a blue-green release starts when the gateways have switched. The soak of an earlier process resumes
+     * only after this process has verified that the pods are still healthy.
      */
     private boolean mustWait(String cluster, CheckProgress progress) {
         boolean isConfirmed =
@@ -83,7 +83,6 @@ final class SoakTimers {
         onEnd.run();
     }
 
-    /** Cancels all timers. */
     void cancel() {
         timers.values().forEach(running -> running.timer().cancel());
     }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class StatusReports {
     private StatusReports() {}
 
-    /** A release that has changed nothing yet, or never did. */
+    /** Returns the status of a release that has changed nothing. */
     static ReleaseStatus before(ReleaseSpec spec, Course course, Message state) {
         Message standing = Message.of("status.not-begun", "not begun");
         Message change = PlanBinding.describe(PlanBinding.change(spec.change()));
@@ -44,7 +44,7 @@ final class StatusReports {
                 state);
     }
 
-    /** A release that has begun. */
+    /** Returns the status of a started release. */
     static ReleaseStatus of(String release, FleetTracker tracker, Map<String, ClusterRollout> rollouts) {
         FleetState state = tracker.state();
         Course course = state.paused() ? Course.PAUSED : course(state);
@@ -67,7 +67,7 @@ final class StatusReports {
                 words);
     }
 
-    /** The same at its end. */
+    /** Returns the final status of a release. */
     static ReleaseStatus ended(ReleaseStatus last, ReleaseResult result) {
         Message how =
                 switch (result.outcome()) {
@@ -111,9 +111,7 @@ final class StatusReports {
         };
     }
 
-    /**
-     * The release waits for clusters that do not answer. In the others it is paused until a person has done something.
-     */
+    /** Reports unreachable clusters as being waited for, and other blocked clusters as paused for user action. */
     private static Message heldUp(FleetTracker tracker, FleetState state) {
         Map<Boolean, String> clusters = tracker.troubled().stream()
                 .collect(Collectors.partitioningBy(
@@ -125,7 +123,7 @@ final class StatusReports {
                 .toList());
     }
 
-    /** The waves that are under way: in {@code sequence} one of each cluster whose turn it is. */
+    /** Describes the waves in progress. In {@code sequence} there is one for each active cluster. */
     private static Message underWay(FleetState state) {
         List<Message> waves = state.groups().stream()
                 .filter(group -> !group.left() && group.clusters().stream().anyMatch(cluster -> begun(state, cluster)))
@@ -167,7 +165,7 @@ final class StatusReports {
         RolloutProgress standing = state.standing(name);
         Part part = part(standing, rollout.place().already());
         PodCounts pods = pods(standing, part, rollout.pods().or(rollout.place()::pods));
-        // a batch that an earlier process had begun is known from the labels
+        // A batch that an earlier process started is known from the labels.
         int begun = Math.max(standing.reached(), rollout.place().batch());
         int batch = rollout.goal() instanceof RolloutGoal.Grow grow ? grow.batch() : begun;
         Message trouble = tracker.standsFor(name);
@@ -190,7 +188,7 @@ final class StatusReports {
                 words);
     }
 
-    /** How many batches concern each cluster: counted once for all, since a fleet may be large. */
+    /** Counts the batches of every cluster in one pass, because a fleet may be large. */
     private static Map<String, Integer> batches(FleetState state) {
         Map<String, Integer> batches = new HashMap<>();
         for (Wave wave : state.plan().waves()) {
@@ -228,7 +226,7 @@ final class StatusReports {
         };
     }
 
-    /** In a cluster that has ended, pods of the other version that are not ready are those that still shut down. */
+    /** In a finished cluster, unready pods of the other version are terminating and are not counted. */
     private static PodCounts pods(RolloutProgress standing, Part part, Optional<PodCounts> seen) {
         int wanted = standing.desired();
         PodCounts pods = seen.orElse(

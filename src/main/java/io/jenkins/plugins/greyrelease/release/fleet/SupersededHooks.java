@@ -7,9 +7,9 @@ import io.jenkins.plugins.greyrelease.release.ReleaseHooks;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Passes events of a superseded release to the hooks of the newer one while the old one rolls back. Pauses and clusters
- * that do not answer keep their kind. Everything else becomes a log line, so that nobody takes a start, batch or end of
- * the old release for one of the new.
+ * Forwards the events of a superseded release to the hooks of the newer release while the old one rolls back. Events
+ * such as pauses and unreachable clusters keep their kind. The others become log lines, so that a start, batch or end
+ * of the old release is not mistaken for one of the new release.
  */
 record SupersededHooks(ReleaseHooks newer) implements ReleaseHooks {
 

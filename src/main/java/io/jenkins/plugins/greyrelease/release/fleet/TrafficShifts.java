@@ -14,9 +14,9 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Shares of requests that a check asks for while it runs, one after the other.
+ * Applies the traffic shares that a running check requests, one at a time.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class TrafficShifts {
     private final FleetTracker tracker;
@@ -34,7 +34,7 @@ final class TrafficShifts {
         this.rollouts = rollouts;
     }
 
-    /** Asks for a share, if a check runs and the release sets the weights of routes. */
+    /** Requests a share. Fails unless a check is running and the release sets route weights. */
     void ask(TrafficShift shift, Optional<Action.Check> check, CompletableFuture<String> answer) {
         TrafficPolicy policy = tracker.state().spec().traffic();
         if (policy.switches()) {
@@ -89,7 +89,7 @@ final class TrafficShifts {
         return routed == null ? OptionalInt.empty() : OptionalInt.of((int) Math.round(routed * TrafficPolicy.ALL));
     }
 
-    /** Answers when the gateways of all clusters have applied the share, also if they had it already. */
+    /** Completes the request when the gateways of all clusters have applied the share, even if they already had it. */
     void settle() {
         pending.filter(asked -> asked.shifted().stream().allMatch(cluster -> hasApplied(cluster, asked.share())))
                 .ifPresent(asked -> {
@@ -127,7 +127,7 @@ final class TrafficShifts {
         return "the new version keeps " + share + " of the requests in " + cluster;
     }
 
-    /** Ends the wait for a share. */
+    /** Fails the pending request. */
     void end(String why) {
         fail(new ReleaseCommands.Refused(why));
     }

@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Asks clusters that did not answer when a rollback began, until one of them does.
+ * Polls the clusters that were unreachable when a rollback started, until one of them responds.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 final class UnreachableClusters {
     private static final Duration AGAIN = Duration.ofSeconds(10);
@@ -38,7 +38,7 @@ final class UnreachableClusters {
         this.owner = parts.owner();
     }
 
-    /** Publishes which ones they are, and begins to ask. Call it once. */
+    /** Reports the unreachable clusters and starts polling. Call only once. */
     void begin(EventPublisher publisher) {
         places.forEach(place -> publisher.say(
                 Kind.UNREACHABLE,
@@ -56,7 +56,7 @@ final class UnreachableClusters {
         }
     }
 
-    /** Stops asking. */
+    /** Stops polling. */
     void close() {
         closed = true;
     }

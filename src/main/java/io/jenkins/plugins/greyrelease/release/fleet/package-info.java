@@ -1,2 +1,2 @@
-/** Carries out a release over all of its clusters: whose turn it is, checks, pauses, operators' commands, rollback. */
+/** Coordinates a release across its clusters: cluster order, checks, pauses, operator commands and rollback. */
 package io.jenkins.plugins.greyrelease.release.fleet;
