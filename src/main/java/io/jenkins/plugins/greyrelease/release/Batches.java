@@ -8,16 +8,16 @@ import java.util.List;
  * Sizes and order of the batches of a release.
  *
  * @param sizes in order, at least one; {@code rest} only at the end
- * @param spread how they are counted over the clusters
- * @param maxParallel clusters at once in {@code sequence}, at least 1
- * @param strict whether batches beyond the total are refused
+ * @param spread how the batches are distributed over the clusters
+ * @param maxParallel the number of clusters released in parallel in {@code sequence}, at least 1
+ * @param strict whether batches that exceed the total pod count are rejected
  */
 public record Batches(List<BatchSize> sizes, Spread spread, int maxParallel, boolean strict) {
     public Batches {
         sizes = List.copyOf(sizes);
     }
 
-    /** These sizes in one cluster after the other. */
+    /** Applies these sizes to one cluster at a time. */
     public static Batches of(BatchSize... sizes) {
         return new Batches(List.of(sizes), Spread.SEQUENCE, 1, false);
     }

@@ -20,9 +20,9 @@ public record BuildMark(String result, String source) implements Serializable {
     }
 
     /**
-     * For voters in the same check.
+     * Returns a warning for the approvers of the same check.
      *
-     * @param release empty after a restart, until it has resumed
+     * @param release empty after a restart, until the release has resumed
      */
     public Message warning(Optional<Release> release) {
         return release.map(known -> known.failsOnUnstable()

@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.release;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Short texts that one check of a release stores for later checks, such as a measurement. Thread-safe. */
+/** Short strings that one check of a release stores for later checks, such as a measurement. Thread-safe. */
 public interface CheckNotes {
     /** For a release that runs no checks. */
     CheckNotes NONE = new CheckNotes() {

@@ -7,45 +7,43 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Configuration that a release brings, as an immutable ConfigMap that is named by its content. Other files make another
- * name, and with it another pod template: a new version, which has batches, checks and a way back.
+ * The configuration of a release, as an immutable ConfigMap named after a hash of its content. Changed files produce a
+ * new name and thus a new pod template, which is released with batches, checks and rollback like any new version.
  *
- * @param from the folder or file, as it was named
- * @param files its content
- * @param place where the pods read it
+ * @param from the directory or file, as the user specified it
+ * @param place where the pods read the configuration
  */
 public record Configuration(String from, ConfigFiles files, Place place) {
 
     /**
-     * Where the pods read it. They do wherever the template names the ConfigMap of {@link #plainName} or one that a
-     * release made.
+     * Specifies where the pods read the configuration. It is always used wherever the template references the ConfigMap
+     * {@link #plainName} or one created by a release.
      *
-     * @param mountPath folder in the containers where it is mounted, if the template does not do so itself
-     * @param container the one that has it there; empty: those that run the app's image
-     * @param replaces another ConfigMap whose place in the template it takes
+     * @param mountPath the mount directory in the containers, if the template does not mount the ConfigMap itself
+     * @param container the container that gets the mount; if empty, all containers that run the app's image
+     * @param replaces another ConfigMap in the template that this one replaces
      */
     public record Place(Optional<String> mountPath, Optional<String> container, Optional<String> replaces) {
         public static final Place AS_THE_TEMPLATE_SAYS =
                 new Place(Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** What a template calls the configuration of an app, whatever is in it. */
+    /** Returns the content-independent name by which a template references the app's configuration. */
     public static String plainName(String app) {
         return app + "-config";
     }
 
-    /** Whether a ConfigMap of this name is one that a release of the app made. */
+    /** Whether a ConfigMap with this name was created by a release of the app. */
     public static boolean isReleased(String app, String name) {
         String plain = plainName(app) + "-";
         return name.startsWith(plain) && name.substring(plain.length()).matches("[0-9a-f]{10}");
     }
 
-    /** The name of its ConfigMap: {@code cart-config-3f2a90b1c7}. */
+    /** Returns the ConfigMap name, such as {@code cart-config-3f2a90b1c7}. */
     public String name(String app) {
         return plainName(app) + "-" + files.hash();
     }
 
-    /** Its ConfigMap. */
     public ConfigMap object(String namespace, String app, Map<String, String> labels) {
         return new ConfigMapBuilder()
                 .withNewMetadata()

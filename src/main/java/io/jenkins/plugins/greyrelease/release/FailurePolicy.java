@@ -3,17 +3,15 @@ package io.jenkins.plugins.greyrelease.release;
 import io.jenkins.plugins.greyrelease.release.ReleaseSpec.OnFailure;
 
 /**
- * What a release does when something fails or somebody stops it.
+ * Specifies how a release reacts to a failure or an abort.
  *
- * @param onFailure what a failed check or failing pods lead to
- * @param onAbort what an abort leads to, never {@code CONTINUE}
- * @param maxFailedClusters how many clusters {@code CONTINUE} may leave behind; 0 with the others
+ * @param onFailure the reaction to a failed check or failing pods
+ * @param onAbort the reaction to an abort, never {@code CONTINUE}
+ * @param maxFailedClusters how many clusters {@code CONTINUE} may leave on the old version; 0 for the other reactions
  */
 public record FailurePolicy(OnFailure onFailure, OnFailure onAbort, int maxFailedClusters) {
-    /** What holds if nothing is said. */
     public static final FailurePolicy DEFAULT = new FailurePolicy(OnFailure.ROLLBACK, OnFailure.ROLLBACK, 0);
 
-    /** The same with other reactions. */
     public FailurePolicy with(OnFailure failure, OnFailure abort, int failedClusters) {
         return new FailurePolicy(failure, abort, failedClusters);
     }

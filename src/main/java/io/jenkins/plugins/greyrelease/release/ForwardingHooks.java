@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Passes every call on to other hooks, for those who want to see some of the calls. */
+/** Delegates every call to other hooks. Subclasses override the calls that they need to intercept. */
 public abstract class ForwardingHooks implements ReleaseHooks {
     private final ReleaseHooks hooks;
 

@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.release;
 
-/** What to do about another release that is under way. */
+/** The options for handling another release that is in progress. */
 public enum IfBusyChoice {
     REFUSE,
     SUPERSEDE,
-    /** Continue it, whatever version it releases, and roll it back. */
+    /** Resume the other release, whatever its version, and roll it back. */
     TAKE_BACK,
     /** As {@link #TAKE_BACK}, but only in the named clusters: the release has ended in the others. */
     TAKE_BACK_THERE

@@ -1,9 +1,9 @@
 package io.jenkins.plugins.greyrelease.release;
 
 /**
- * What a release changes in one cluster.
+ * The image change of a release in one cluster.
  *
- * @param from the images that change, separated by blanks; all of them if none does
- * @param to what they change to
+ * @param from the images that change, separated by spaces; all images if none changes
+ * @param to the new images
  */
 public record ImageChange(String from, String to) {}

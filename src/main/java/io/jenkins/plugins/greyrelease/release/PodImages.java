@@ -12,16 +12,16 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The images that pods name, those of init containers among them. Pure. */
+/** Pure functions on the images of a pod template, including those of init containers. */
 public final class PodImages {
     private PodImages() {}
 
-    /** An image's repository, in whatever registry. */
+    /** Returns an image's repository without the registry. */
     public static String path(String image) {
         return ImageRef.parse(image).map(ImageRef::repository).orElse(image);
     }
 
-    /** Whether both run the same images: a digest is the same image in every registry. */
+    /** Whether both templates run the same images. Equal digests count as the same image, whatever the registry. */
     public static boolean same(PodTemplateSpec one, PodTemplateSpec other) {
         return identities(one).equals(identities(other));
     }
@@ -32,7 +32,7 @@ public final class PodImages {
                 .toList();
     }
 
-    /** In order, each once. */
+    /** Returns the distinct images in order. */
     public static List<String> of(PodTemplateSpec template) {
         return Stream.concat(containers(template.getSpec().getContainers()), inits(template))
                 .map(Container::getImage)
@@ -40,7 +40,10 @@ public final class PodImages {
                 .toList();
     }
 
-    /** What a release brings: the image of the app's own container, or of the first other one if only others change. */
+    /**
+     * Returns the released image: that of the app's main container, or of the first changed sidecar if only sidecars
+     * change.
+     */
     public static String released(String app, Optional<PodTemplateSpec> before, PodTemplateSpec after) {
         List<Container> own = ownFirst(app, after);
         List<String> old = before.map(PodImages::of).orElse(List.of());
@@ -52,8 +55,8 @@ public final class PodImages {
     }
 
     /**
-     * The containers: first the one that has the app's name, or that {@code kubectl logs} takes, or whose image has the
-     * app's name; the others are sidecars.
+     * Returns the containers with the main container first. The main container is the one named after the app, else the
+     * default container of {@code kubectl logs}, else the one whose image is named after the app.
      */
     public static List<Container> ownFirst(String app, PodTemplateSpec template) {
         Map<String, String> annotations =
@@ -67,7 +70,7 @@ public final class PodImages {
                 .toList();
     }
 
-    /** The template with its image references replaced; the same object if none changes. */
+    /** Returns the template with its image references replaced, or the same object if none changes. */
     static PodTemplateSpec replaced(PodTemplateSpec template, UnaryOperator<String> other) {
         if (of(template).stream().allMatch(image -> other.apply(image).equals(image))) {
             return template;

@@ -9,26 +9,31 @@ import java.util.concurrent.CompletableFuture;
 /** A release in progress. Thread-safe. */
 public interface Release {
 
-    /** Its id; the same after a restart. Empty until preflight has passed. */
+    /** Returns the release ID, which survives restarts. Empty until preflight has passed. */
     String id();
 
-    /** Completes when the release has ended or, with {@code OPEN}, when this process stops driving it. Never fails. */
+    /** Completes when the release has ended, or with {@code OPEN} when this process stops running it. Never fails. */
     CompletableFuture<ReleaseResult> result();
 
-    /** Carries out an operator's command. The answer says what will happen, or fails with the reason why not. */
+    /**
+     * Executes an operator's command. The future describes what will happen, or fails with the reason for the
+     * rejection.
+     */
     CompletableFuture<String> command(Command command, String by);
 
     /**
-     * Gives the new version another share of the requests while the check of a batch runs.
+     * Changes the new version's share of the requests while the check of a batch runs.
      *
-     * @return completes in words when the gateways follow, or fails with the reason why not, which may be a {@link
-     *     DetachedException}
+     * @return completes with a message when the gateways have applied the change, or fails with the reason, which may
+     *     be a {@link DetachedException}
      */
     default CompletableFuture<String> shift(TrafficShift shift) {
         return CompletableFuture.failedFuture(new IllegalStateException("this release moves no requests"));
     }
 
-    /** This process has stopped driving the release, which has not ended. The next process can be asked again. */
+    /**
+     * This process has stopped running the release, which has not ended. The call can be repeated in the next process.
+     */
     final class DetachedException extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 
@@ -37,7 +42,6 @@ public interface Release {
         }
     }
 
-    /** How the release divides requests between the versions. */
     default TrafficPolicy traffic() {
         return TrafficPolicy.DEFAULT;
     }
@@ -47,7 +51,7 @@ public interface Release {
         return false;
     }
 
-    /** The texts that the checks of this release have stored for later checks. */
+    /** Returns the notes that the checks of this release have stored for later checks. */
     default CheckNotes notes() {
         return CheckNotes.NONE;
     }
@@ -59,17 +63,16 @@ public interface Release {
     void approval(ApprovalNote note);
 
     /**
-     * A vote on a batch, or what the votes decided.
+     * A vote on a batch, or the outcome of the vote.
      *
-     * @param clusters where the batch is
+     * @param clusters the clusters of the batch
      * @param batch counted from 1
-     * @param message what happened
      * @param outcome {@link #REQUESTED}, or the state of the approval
-     * @param json an object with all of it: who, when, on what
+     * @param json the details: who voted, when, and on what
      */
     record ApprovalNote(List<String> clusters, int batch, Message message, String outcome, ObjectNode json) {
 
-        /** The outcome of a note that only asks for votes. */
+        /** The outcome of a note that only requests votes. */
         public static final String REQUESTED = "requested";
 
         public ApprovalNote {
@@ -78,14 +81,14 @@ public interface Release {
     }
 
     /**
-     * What differs in the pod template from the version before, one line for each field. Only images and resources are
-     * shown with their values. Empty until preflight has passed. Thread-safe.
+     * Returns the changes to the pod template, one line per field. Only images and resources are shown with their
+     * values. Empty until preflight has passed. Thread-safe.
      */
     List<Message> changes();
 
     /**
-     * The lines in which new configuration differs from the one before, without secrets. Empty until preflight has
-     * passed, and for a release without configuration. Thread-safe.
+     * Returns the changed lines of the configuration, without secrets. Empty until preflight has passed, and for a
+     * release without configuration. Thread-safe.
      */
     default List<String> configChanges() {
         return List.of();
@@ -113,8 +116,8 @@ public interface Release {
     }
 
     /**
-     * The batches whose checks are still to come, {@code gd9-b, nh-a: batches 1 to 3 of 3}: those that promoting now
-     * leaves out. Thread-safe.
+     * Returns the batches with pending checks, which an immediate promotion would skip, such as
+     * {@code gd9-b, nh-a: batches 1 to 3 of 3}. Thread-safe.
      */
     default List<String> checksLeft() {
         return List.of();
@@ -129,37 +132,36 @@ public interface Release {
     }
 
     /**
-     * How batches and their checks went, the newest last. Only those since this process drives the release.
-     * Thread-safe.
+     * Returns the results of batches and checks since this process took over the release, the newest last. Thread-safe.
      */
     default List<ReleaseEvent> soFar() {
         return List.of();
     }
 
-    /** What it is doing now, one line per cluster, in words. */
+    /** Returns a human-readable status, one line per cluster. */
     String status();
 
-    /** The release's state in numbers; the last one if it has ended. Thread-safe, never blocks. */
+    /** Returns a status snapshot, or the final one if the release has ended. Thread-safe, never blocks. */
     ReleaseStatus picture();
 
     /**
-     * Stops driving the release at once, as if the process died, but reports it and releases the Leases. Writes nothing
-     * else.
+     * Stops running the release immediately, as if the process had died, but reports the stop and releases the Leases.
+     * Writes nothing else.
      *
-     * @return completes when the Leases are released, or cannot be; never fails
+     * @return completes when the Leases are released or cannot be released; never fails
      */
     CompletableFuture<Void> detach();
 
-    /** What operators can do. */
+    /** Operator commands. */
     enum Command {
         PAUSE,
         RESUME,
-        /** Skip the remaining batches and checks: all clusters to the new version. */
+        /** Skip the remaining batches and checks and move all clusters to the new version. */
         PROMOTE_NOW,
-        /** Go on with the next batch without waiting for the check of this one; later ones are checked. */
+        /** Start the next batch without waiting for the current check. Later batches are still checked. */
         NEXT,
         ROLL_BACK_NOW,
-        /** As the stop button: {@code onAbort}. */
+        /** Same as the stop button: applies {@code onAbort}. */
         ABORT
     }
 }

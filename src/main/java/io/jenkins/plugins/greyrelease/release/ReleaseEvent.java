@@ -6,14 +6,12 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Something that happened in a release.
+ * An event in a release.
  *
- * @param at wall clock
- * @param kind what sort
- * @param cluster where; empty: in the release as a whole
- * @param batch counted from 1; 0 where it has no batch
- * @param message the complete message
- * @param outcome of a release that has ended, a command or an approval; empty for other events
+ * @param at wall-clock time
+ * @param cluster empty if the event concerns the whole release
+ * @param batch counted from 1; 0 if the event has no batch
+ * @param outcome the outcome of an ended release, a command or an approval; empty for other events
  */
 public record ReleaseEvent(
         Instant at, Kind kind, Optional<String> cluster, int batch, Message message, String outcome) {
@@ -28,12 +26,12 @@ public record ReleaseEvent(
         return message.text();
     }
 
-    /** The same event with a function applied to its texts. */
+    /** Returns a copy with a function applied to the strings of its message. */
     public ReleaseEvent map(UnaryOperator<String> change) {
         return new ReleaseEvent(at, kind, cluster, batch, message.map(change), outcome);
     }
 
-    /** The sorts of events. */
+    /** Event types. */
     public enum Kind {
         /** Another release of the app is rolled back first. */
         SUPERSEDING,
@@ -42,17 +40,17 @@ public record ReleaseEvent(
         CLUSTER_STARTED,
         BATCH_STARTED,
         BATCH_REACHED,
-        /** A check runs that takes its time. Only the records of the clusters have it. */
+        /** A long-running check has started. Appears only in the records of the clusters. */
         CHECK_STARTED,
         CHECK_PASSED,
-        /** The next batch may begin, though nothing was checked but that pods serve. */
+        /** The next batch may start, although the only thing verified is that the pods are serving. */
         UNCHECKED,
         CHECK_FAILED,
         PAUSED,
         RESUMED,
-        /** Somebody voted on a batch, or it was decided by votes. */
+        /** An approver voted on a batch, or the vote was decided. */
         APPROVAL,
-        /** The answer to a command that another process wrote as a label. */
+        /** The response to a command that another process wrote as a label. */
         ASKED,
         UNREACHABLE,
         REACHABLE,
@@ -64,7 +62,7 @@ public record ReleaseEvent(
         THAW,
         HANDOVER,
         CLUSTER_DONE,
-        /** Something that may go wrong later; the release goes on. */
+        /** A potential problem. The release continues. */
         WARNING,
         WROTE,
         ENDED

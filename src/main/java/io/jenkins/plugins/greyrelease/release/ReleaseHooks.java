@@ -7,47 +7,46 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What a release calls in the process that hosts it. Calls come one at a time per release and must not block. */
+/** Callbacks from a release to its host process. Calls are serialized per release and must not block. */
 public interface ReleaseHooks {
 
     /**
-     * Runs the check after a batch (in a pipeline: the block). Checks are queued, one at a time per release.
+     * Runs the check after a batch (in a pipeline, the block). Checks are queued, one at a time per release.
      *
-     * @return how it ended; a future that fails counts as a failed check. The release cancels it when it no longer
-     *     needs the answer, because it rolls back or was promoted: interrupt a block that still runs
+     * @return the verdict; a failed future counts as a failed check. The release cancels the future when it rolls back
+     *     or is promoted, and the implementation should then interrupt the running block
      */
     CompletableFuture<Verdict> check(BatchReport batch);
 
-    /** Called for each event that a person may want to see. */
+    /** Called for each user-visible event. */
     void event(ReleaseEvent event);
 
-    /** The run or person that asked for the release, as shown to others; empty: not known. */
+    /** Returns the display name of the run or user that requested the release, or an empty string if unknown. */
     default String by() {
         return "";
     }
 
     /**
-     * Whether an earlier process is known to have begun this release. It then waits for clusters that do not answer
-     * even if none of the others has it: its labels may be in those alone.
+     * Whether an earlier process is known to have started this release. If so, the release waits for unreachable
+     * clusters even if no other cluster has its labels, because they may exist only in the unreachable ones.
      */
     default boolean hasBegun() {
         return false;
     }
 
     /**
-     * What speaks against beginning; then the release is refused. Called before anything is changed, and not for a
-     * release that goes on.
+     * Returns reasons to reject the release. Called before anything is changed, and not for a resumed release.
      *
-     * @param plan the batches for what the clusters want now
-     * @param running what runs in each cluster
+     * @param plan the batches for the clusters' current desired pod counts
+     * @param running the version that runs in each cluster
      */
     default List<String> objections(Plan plan, Map<String, RunningVersion> running) {
         return List.of();
     }
 
     /**
-     * Called when pods or the release's state have changed, so that {@link Release#picture} may show something new.
-     * Called often: wait a little and draw once.
+     * Called when pods or the release's state have changed, so {@link Release#picture} may return new data. Called
+     * often, so implementations should debounce.
      */
     default void changed() {}
 
@@ -71,26 +70,26 @@ public interface ReleaseHooks {
         return CheckNotes.NONE;
     }
 
-    /** How a check ended. */
+    /** The result of a check. */
     sealed interface Verdict {
-        /** Whether the release goes on. */
+        /** Whether the release continues. */
         default boolean good() {
             return this instanceof Passed || this instanceof Marked || this instanceof Unchecked;
         }
 
-        /** Go on. */
+        /** The check passed. */
         record Passed() implements Verdict {}
 
         /** Continue with a warning: the block has ended normally, but has made the build's result worse. */
         record Marked(BuildMark mark) implements Verdict {}
 
-        /** Go on although nothing was checked; {@code why} says why. */
+        /** Continue although nothing was checked, for the given reason. */
         record Unchecked(String why) implements Verdict {}
 
-        /** The batch is bad: {@code onFailure} follows. */
+        /** The check failed, so {@code onFailure} applies. */
         record Rejected(String reason) implements Verdict {}
 
-        /** Somebody stopped it: {@code onAbort} follows. */
+        /** The check was aborted, so {@code onAbort} applies. */
         record Aborted(Message message) implements Verdict {
 
             public Aborted(String reason) {

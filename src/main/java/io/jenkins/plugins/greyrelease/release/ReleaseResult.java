@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How a release ended.
+ * The result of a release.
  *
- * @param release its id; empty if preflight refused
- * @param outcome of the whole
- * @param image what was released, as resolved
- * @param planHash the plan's hash
- * @param clusters how each cluster ended, in the release's order
- * @param message why it is not simply released; empty otherwise
+ * @param release the release ID; empty if preflight rejected the release
+ * @param image the resolved image
+ * @param clusters the result of each cluster, in release order
+ * @param message the reason if the outcome is not a plain success; empty otherwise
  */
 public record ReleaseResult(
         String release, Outcome outcome, String image, String planHash, List<ClusterResult> clusters, Message message) {
@@ -26,7 +24,7 @@ public record ReleaseResult(
         return message.text();
     }
 
-    /** The same result for a release that a newer one superseded. */
+    /** Returns a copy marked as superseded by a newer release. */
     public ReleaseResult superseded() {
         return new ReleaseResult(
                 release,
@@ -37,7 +35,7 @@ public record ReleaseResult(
                 Message.of("release.superseded", "a newer release took over"));
     }
 
-    /** The end of the whole. */
+    /** The overall outcome. */
     public enum Outcome {
         /** Every cluster runs the new version. */
         RELEASED,
@@ -47,18 +45,18 @@ public record ReleaseResult(
         ROLLED_BACK,
         /** A newer release took over. */
         SUPERSEDED,
-        /** Preflight refused; nothing was changed. */
+        /** Preflight rejected the release; nothing was changed. */
         REFUSED,
-        /** This process stopped driving it before it had ended; run it again to go on. */
+        /** This process stopped running the release before it ended. Run it again to resume. */
         OPEN;
 
-        /** As the record has it, such as {@code rolled-back}. */
+        /** Returns the form stored in the record, such as {@code rolled-back}. */
         public String id() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 
-    /** The end in one cluster. */
+    /** The final state of one cluster. */
     public enum Ended {
         NEW,
         OLD,
@@ -68,12 +66,10 @@ public record ReleaseResult(
     }
 
     /**
-     * One cluster.
+     * The result in one cluster.
      *
-     * @param cluster name
-     * @param ended how it ended there
-     * @param pods serving the version it ended on
-     * @param reason in words; empty if there is nothing to say
+     * @param pods the number of pods serving the final version
+     * @param reason a human-readable explanation; may be empty
      */
     public record ClusterResult(String cluster, Ended ended, int pods, String reason) {
         /** The reason for a cluster that the release did not have to change. */

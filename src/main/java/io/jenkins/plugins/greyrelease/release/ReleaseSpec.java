@@ -11,19 +11,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What somebody asked to be released: {@code canaryBatch}'s arguments after they were found good. Amounts are pods.
+ * A release request: the validated arguments of {@code canaryBatch}. Amounts are pod counts.
  *
  * @param app name of the Deployment
- * @param namespace where it lives in every cluster
+ * @param namespace the app's namespace in every cluster
  * @param change the new version
  * @param clusters names in order, at least one
- * @param batches sizes and order of the batches
  * @param limits how many pods may be extra or missing
- * @param timing how long the release waits
- * @param failures what a failure or an abort leads to
+ * @param failures the reaction to a failure or an abort
  * @param traffic which requests go to the new version
  * @param gitopsHandled whether the pipeline writes the new version back itself
- * @param without those of {@code clusters} that it goes on without, since they are down or gone
+ * @param without the members of {@code clusters} that are skipped because they are down or gone
  */
 public record ReleaseSpec(
         String app,
@@ -43,12 +41,11 @@ public record ReleaseSpec(
         without = List.copyOf(without);
     }
 
-    /** The same with another new version. */
     public ReleaseSpec with(Change other) {
         return with(other, clusters, without);
     }
 
-    /** The same without these clusters, and those that it goes on without already. */
+    /** Returns a copy that skips these clusters in addition to those already skipped. */
     public ReleaseSpec without(Collection<String> more) {
         return with(
                 change,
@@ -56,12 +53,12 @@ public record ReleaseSpec(
                 Stream.concat(without.stream(), more.stream()).distinct().toList());
     }
 
-    /** The same in these clusters. */
+    /** Returns a copy for these clusters. */
     public ReleaseSpec in(List<String> others) {
         return with(change, others, List.of());
     }
 
-    /** The same in the clusters that are left, as if it had been asked for so. */
+    /** Returns a copy that lists only the remaining clusters, as if only those had been requested. */
     public ReleaseSpec inThoseLeft() {
         return with(
                 change,
@@ -76,32 +73,32 @@ public record ReleaseSpec(
 
     /** The new version of an app. */
     public sealed interface Change {
-        /** The images that it names, each once; none for a rollback. */
+        /** Returns the distinct images of the change; none for a rollback. */
         List<String> images();
 
-        /** The same with other references in their place. */
+        /** Returns a copy with the image references replaced. */
         Change withImages(UnaryOperator<String> other);
 
-        /** The image or the manifest; empty: only configuration or a patch changes what runs. */
+        /** Returns the image or manifest change, or empty if only the configuration or a patch changes. */
         default Optional<Change> code() {
             return Optional.of(this);
         }
 
-        /** The configuration that comes with it; empty: that which runs stays. */
+        /** Returns the new configuration, or empty if the current one is kept. */
         default Optional<Configuration> config() {
             return Optional.empty();
         }
 
-        /** What is patched in the pod template first; empty: nothing. */
+        /** Returns the patch that is applied to the pod template first, if any. */
         default Optional<TemplatePatch> patch() {
             return Optional.empty();
         }
 
         /**
-         * Another image, everything else stays.
+         * Changes only the image.
          *
-         * @param container name; empty: the only container, or the one whose image has the same repository, and those
-         *     that run the same image as it
+         * @param container the container name. If empty, selects the only container or the one whose image has the same
+         *     repository, plus all containers that run the same image
          * @param image with tag or digest
          */
         record Image(Optional<String> container, String image) implements Change {
@@ -117,10 +114,10 @@ public record ReleaseSpec(
         }
 
         /**
-         * The pod template of this workload, as {@code kubectl apply} would bring it to what runs.
+         * Applies the pod template of a manifest to the running workload, as {@code kubectl apply} would.
          *
-         * @param file what the workload was read from, as it was named
-         * @param readBefore the same as format 1 read it, whose releases are named by that
+         * @param file the manifest file, as the user specified it
+         * @param readBefore the workload as format 1 parsed it, from which format 1 release IDs are derived
          */
         record Manifest(String file, HasMetadata workload, Optional<? extends HasMetadata> readBefore)
                 implements Change {
@@ -146,7 +143,7 @@ public record ReleaseSpec(
         /**
          * New configuration.
          *
-         * @param code an image or a manifest that comes with it; empty: what runs gets it
+         * @param code an accompanying image or manifest; if empty, the running version gets the configuration
          */
         record Configured(Optional<Change> code, Configuration files) implements Change {
             @Override
@@ -166,9 +163,9 @@ public record ReleaseSpec(
         }
 
         /**
-         * The pod template that runs, patched.
+         * Patches the running pod template.
          *
-         * @param rest an image or a configuration that comes with it; empty: both stay
+         * @param rest an accompanying image or configuration; if empty, both are unchanged
          */
         record Patched(Optional<Change> rest, TemplatePatch template) implements Change {
             @Override
@@ -202,17 +199,17 @@ public record ReleaseSpec(
         /**
          * A rollback to an earlier version.
          *
-         * @param to number of a revision, or an image; empty: the version before
-         * @param version what that is for all clusters, once it is chosen. Releases that were begun by an earlier
-         *     version of this program have none: each cluster goes to its own newest other revision
+         * @param to a revision number or an image; if empty, the previous version
+         * @param version the target for all clusters, once resolved. Releases started by an earlier version of this
+         *     program have none, and each cluster then rolls back to its own newest other revision
          */
         record Earlier(Optional<String> to, Optional<RollbackTarget> version) implements Change {
-            /** What somebody asks for: the version is not chosen yet. */
+            /** Creates a request whose target is not resolved yet. */
             public Earlier(Optional<String> to) {
                 this(to, Optional.empty());
             }
 
-            /** The same with what it is for all clusters. */
+            /** Returns a copy with the resolved target. */
             public Earlier with(RollbackTarget chosen) {
                 return new Earlier(to, Optional.of(chosen));
             }
@@ -233,17 +230,20 @@ public record ReleaseSpec(
     public enum Capacity {
         /** Surge with an autoscaler, replace without. */
         AUTO,
-        /** Stable shrinks as the canary grows; an autoscaler is frozen throughout. */
+        /** Stable shrinks as the canary grows. An autoscaler is frozen throughout. */
         REPLACE,
-        /** The canary is extra; stable goes at the end; the autoscaler works until then. */
+        /**
+         * The canary pods are additional, and the stable pods are removed at the end. The autoscaler stays active until
+         * then.
+         */
         SURGE
     }
 
-    /** What a failure leads to. */
+    /** The reaction to a failure. */
     public enum OnFailure {
         ROLLBACK,
         PAUSE,
-        /** Roll this cluster back and go on with the next. */
+        /** Roll this cluster back and continue with the next. */
         CONTINUE
     }
 }

@@ -5,16 +5,16 @@ import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 
 /**
- * The state of a release at one moment, in numbers and words: what pages and commands show.
+ * A status snapshot of a release, as shown by pages and commands.
  *
- * @param release its id; empty until preflight has passed
+ * @param release the release ID; empty until preflight has passed
  * @param app the Deployment's name
- * @param namespace in every cluster
- * @param image what is released, as resolved; until preflight has passed as it was asked for
- * @param course where it goes
- * @param state the same in whole sentences: why it is paused and what the choices are, why it rolls back, how it ended
- * @param clusters in the release's order
- * @param message the state with its code; plain text in the timelines of earlier versions
+ * @param image the resolved image, or the requested one until preflight has passed
+ * @param course the current phase
+ * @param state the phase in full sentences: why the release is paused and what the options are, why it rolls back, or
+ *     how it ended
+ * @param clusters in release order
+ * @param message the state with its message code; plain text in the timelines of earlier versions
  */
 public record ReleaseStatus(
         String release,
@@ -31,54 +31,53 @@ public record ReleaseStatus(
         message = message == null ? Message.plain(state) : message;
     }
 
-    /** Where a release goes. */
+    /** The phase of a release. */
     public enum Course {
-        /** Nothing was changed yet. */
+        /** Nothing has been changed yet. */
         PREFLIGHT,
-        /** Batch by batch to the new version. */
+        /** Moving to the new version batch by batch. */
         FORWARD,
-        /** A person has to say how to go on. */
+        /** Waiting for a user to decide how to continue. */
         PAUSED,
-        /** Straight to the new version, without further checks. */
+        /** Moving straight to the new version, without further checks. */
         PROMOTING,
         /** Rolls back to the old version. */
         BACK,
-        /** Ended, or left by this process. */
+        /** Ended, or detached from this process. */
         ENDED
     }
 
-    /** How far a cluster is. */
+    /** The progress of a cluster. */
     public enum Part {
-        /** Not its turn yet. */
+        /** Waiting for its turn. */
         NOT_BEGUN,
-        /** Part of its pods are new. */
+        /** Some pods run the new version. */
         UNDER_WAY,
-        /** It runs the new version; nothing is left to do. */
+        /** The cluster runs the new version; nothing is left to do. */
         NEW,
         /** Rolls back to the old version. */
         GOING_BACK,
-        /** It runs the old version again. */
+        /** The cluster runs the old version again. */
         OLD
     }
 
     /**
-     * One cluster. Pods are counted as last seen. Where the release has not begun, or ended before this process went on
-     * with it, the count is the desired number, all ready.
+     * The status of one cluster, with the last observed pod counts. If the release has not started in the cluster, or
+     * ended before this process resumed it, the desired count is reported as all ready.
      *
-     * @param cluster its name
-     * @param batch the batch that is under way or was done last, counted from 1; 0: none yet
-     * @param batches how many batches concern the cluster
-     * @param desired pods that the app wants
-     * @param oldPods pods of the version before, also those that start or end
-     * @param oldReady those of them that are ready
-     * @param newPods pods of the version that is released, also those that start or end
-     * @param newReady those of them that are ready
-     * @param part how far it is
-     * @param standing the same in words, with what it does or waits for now
-     * @param paused whether the release does not go on there: it is paused, the cluster does not answer, or a person
-     *     has to do something
-     * @param routed the share of requests, 0 to 1, that routes send to the new version; null: each pod gets the same
-     * @param message the standing with its code; plain text in the timelines of earlier versions
+     * @param batch the current or last completed batch, counted from 1; 0 before the first
+     * @param batches the number of batches that affect the cluster
+     * @param desired the app's desired pod count
+     * @param oldPods pods of the old version, including starting and terminating ones
+     * @param oldReady ready pods of the old version
+     * @param newPods pods of the new version, including starting and terminating ones
+     * @param newReady ready pods of the new version
+     * @param part the progress
+     * @param standing the human-readable progress, with the current action or wait
+     * @param paused whether the cluster is blocked: it is paused, is unreachable, or needs user action
+     * @param routed the share of requests, 0 to 1, that routes send to the new version; null if all pods get an equal
+     *     share
+     * @param message the progress with its message code; plain text in the timelines of earlier versions
      */
     public record ClusterPicture(
             String cluster,

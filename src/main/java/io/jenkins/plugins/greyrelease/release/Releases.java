@@ -1,20 +1,20 @@
 package io.jenkins.plugins.greyrelease.release;
 
-/** Where releases are begun. Thread-safe. */
+/** Starts releases. Thread-safe. */
 public interface Releases {
 
-    /** What to do about another release of the app that is under way. */
+    /** The options for handling another release of the app that is in progress. */
     enum IfBusy {
-        /** Change nothing and say what the choices are. */
+        /** Change nothing and report the options. */
         REFUSE,
-        /** Roll the other one back first, then begin. */
+        /** Roll the other release back first, then start. */
         SUPERSEDE
     }
 
     /**
-     * Begins a release, or goes on with it if it is under way already: same app, same target, same plan.
+     * Starts a release, or resumes one in progress that has the same app, target and plan.
      *
-     * @return at once; preflight and everything after it happens later
+     * @return the release, immediately; preflight and all later work are asynchronous
      */
     Release start(ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy);
 }

@@ -3,11 +3,11 @@ package io.jenkins.plugins.greyrelease.release;
 import java.util.List;
 
 /**
- * The version that a rollback leads to: one for all clusters, chosen before anything is changed. Each cluster takes the
- * pod template from its own ReplicaSet of that version.
+ * The target version of a rollback, chosen once for all clusters before anything is changed. Each cluster takes the pod
+ * template from its own ReplicaSet of that version.
  *
- * @param images as one of the clusters names them; a template with all of them is of this version
- * @param templates hashes of the templates that are meant where several have these images; mostly empty
+ * @param images as referenced in one of the clusters; a template with all of these images matches
+ * @param templates template hashes that disambiguate if several templates have these images; usually empty
  */
 public record RollbackTarget(List<String> images, List<String> templates) {
     public RollbackTarget {
@@ -15,12 +15,12 @@ public record RollbackTarget(List<String> images, List<String> templates) {
         templates = List.copyOf(templates);
     }
 
-    /** A version that its images alone identify. */
+    /** Returns a target that is identified by its images alone. */
     public static RollbackTarget of(List<String> images) {
         return new RollbackTarget(images, List.of());
     }
 
-    /** The images, with commas. */
+    /** Returns the comma-separated images. */
     public String words() {
         return String.join(", ", images);
     }

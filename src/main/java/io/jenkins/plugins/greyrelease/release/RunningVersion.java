@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.release;
 import java.util.List;
 
 /**
- * What a cluster runs of an app before a release.
+ * The version of an app that a cluster runs before a release.
  *
  * @param template hash of the pod template
  * @param routes the routes and Services that the release would change; empty in a plan that format 2 saved

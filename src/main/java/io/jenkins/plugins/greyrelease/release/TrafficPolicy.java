@@ -5,19 +5,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Which requests go to the new version while a release is under way.
+ * Specifies which requests go to the new version during a release.
  *
  * @param setsRoutes whether the release sets the weights of routes; if not, Services spread requests over all pods
- * @param routes those that are set, each {@code HTTPRoute/cart}; empty: all that lead to a Service of the app
- * @param weights tenths of a percent that go to the new version, one for each batch; empty: the share of its pods
+ * @param routes the routes to set, such as {@code HTTPRoute/cart}; if empty, all routes to a Service of the app
+ * @param weights the new version's share in tenths of a percent, one per batch; if empty, its share of the pods
  * @param match requests that always go to the new version, each {@code header X-Canary: yes} or {@code query canary: 1}
- * @param usersBy where requests have the id of their user, {@code header X-User-Id} or {@code cookie uid}; empty:
- *     nowhere
- * @param hexadecimal whether the ids end in hexadecimal digits
- * @param usersHashed whether the ids are any text, which proxies hash. Plan hashes and records name each field: so this
- *     is not one field with the one before, see {@link #ids}
- * @param usersShare percent of the users that are on the new version, one for each batch
- * @param mirror percent of the requests that are copied to the new version, whose answers nobody gets
+ * @param usersBy the source of the user ID, {@code header X-User-Id} or {@code cookie uid}; empty if there is none
+ * @param hexadecimal whether the IDs end in hexadecimal digits
+ * @param usersHashed whether the IDs are arbitrary strings that proxies hash. Separate from {@code hexadecimal} because
+ *     plan hashes and records contain the field names; see {@link #ids}
+ * @param usersShare the percentage of users on the new version, one per batch
+ * @param mirror the percentage of requests mirrored to the new version, whose responses are discarded
  * @param switches whether the new version gets no requests until all checks have passed, and then all of them
  */
 public record TrafficPolicy(
@@ -31,10 +30,9 @@ public record TrafficPolicy(
         List<Integer> usersShare,
         int mirror,
         boolean switches) {
-    /** What holds if nothing is said. */
     public static final TrafficPolicy DEFAULT = of(false, List.of(), List.of());
 
-    /** All requests, in {@link #weights}' unit. */
+    /** 100 % in the unit of {@link #weights}. */
     public static final int ALL = 1000;
 
     public TrafficPolicy {
@@ -44,18 +42,18 @@ public record TrafficPolicy(
         usersShare = List.copyOf(usersShare);
     }
 
-    /** A policy for all routes that asks for no users. */
+    /** Returns a policy for all routes, without routing by user. */
     public static TrafficPolicy of(boolean setsRoutes, List<Integer> weights, List<String> match) {
         return new TrafficPolicy(setsRoutes, List.of(), weights, match, "", false, false, List.of(), 0, false);
     }
 
-    /** The same, blue-green. */
+    /** Returns a blue-green copy of this policy. */
     public TrafficPolicy switching() {
         return new TrafficPolicy(
                 true, routes, weights, match, usersBy, hexadecimal, usersHashed, usersShare, mirror, true);
     }
 
-    /** What the ids of the users look like. */
+    /** Returns the format of the user IDs. */
     public UserIds ids() {
         if (usersHashed) {
             return UserIds.TEXT;
@@ -68,12 +66,15 @@ public record TrafficPolicy(
         return routes.isEmpty() || routes.contains(route);
     }
 
-    /** Whether the new version may get another share than that of its pods: then all old pods are needed to the end. */
+    /**
+     * Whether the new version's share of requests may differ from its share of pods. If so, all old pods are needed
+     * until the end.
+     */
     public boolean isApart() {
         return switches || !weights.isEmpty() || !usersShare.isEmpty();
     }
 
-    /** A share in tenths of a percent, such as {@code 0.5 %}. */
+    /** Formats a share given in tenths of a percent, such as {@code 0.5 %}. */
     public static String percent(int share) {
         return share % 10 == 0 ? share / 10 + " %" : share / 10 + "." + share % 10 + " %";
     }

@@ -4,21 +4,21 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What the ids of an app's users look like: it decides how a share of the users is told. */
+/** The format of an app's user IDs, which determines how a share of the users is selected. */
 public enum UserIds {
-    /** They end in decimal digits. */
+    /** IDs end in decimal digits. */
     DECIMAL,
-    /** They end in hexadecimal digits, as UUIDs do. */
+    /** IDs end in hexadecimal digits, as UUIDs do. */
     HEXADECIMAL,
-    /** Any text, such as e-mail addresses: proxies with a script hash it. */
+    /** Arbitrary strings, such as e-mail addresses. Proxies hash them with a script. */
     TEXT;
 
-    /** As people write it. */
+    /** Returns the option value that users write. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The one with this word. */
+    /** Parses an option value. */
     public static Optional<UserIds> of(String word) {
         return Arrays.stream(values()).filter(each -> each.word().equals(word)).findFirst();
     }

@@ -1,5 +1,5 @@
 /**
- * A release of an app over clusters, as its callers see it: specification, status, events, result. The folders below
- * carry it out; begin with {@code fleet.ReleaseEngine}.
+ * The API of a multi-cluster release: specification, status, events and result. The subpackages implement it; start
+ * reading at {@code fleet.ReleaseEngine}.
  */
 package io.jenkins.plugins.greyrelease.release;

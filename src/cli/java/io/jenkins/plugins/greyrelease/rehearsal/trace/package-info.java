@@ -1,2 +1,2 @@
-/** What a rehearsal did, as immutable values, and what follows from it in plain words. */
+/** The trace of a rehearsal as immutable values, and the human-readable findings derived from it. */
 package io.jenkins.plugins.greyrelease.rehearsal.trace;

@@ -37,8 +37,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Reads apps in one cluster. Asked again and again, it knows a Lease that does not change, whatever the clocks say.
- * Thread-safe.
+ * Reads apps in one cluster. Across repeated reads it detects a Lease that has stopped changing, regardless of clock
+ * skew. Thread-safe.
  */
 final class ClusterReader {
     private static final Kind<HasMetadata> KIND = WorkloadStrategies.DEFAULT.kind();
@@ -48,9 +48,9 @@ final class ClusterReader {
             .withOperator("Exists")
             .endMatchExpression()
             .build();
-    /** More pods that fail say nothing new. */
+    /** More failing pods would add no information. */
     private static final int MOST_PODS = 5;
-    /** A cluster that told nothing for so long did not answer, and nobody could renew a Lease in it. */
+    /** A longer gap between reads means that the cluster was unreachable, so no process could renew a Lease in it. */
     private static final Duration GAP = Duration.ofSeconds(5);
 
     private final FleetMember member;
@@ -58,7 +58,7 @@ final class ClusterReader {
     private final Scheduler scheduler;
     private final Map<AppKey, Seen> leases = new ConcurrentHashMap<>();
 
-    /** A Lease, when its last change was made or seen, and when it was read. */
+    /** A Lease's resourceVersion, the time its last change was made or observed, and the time it was last read. */
     private record Seen(String version, Instant at, Instant read) {}
 
     ClusterReader(FleetMember member, Scheduler scheduler) {
@@ -71,7 +71,7 @@ final class ClusterReader {
         return member.name();
     }
 
-    /** One app; none if it is not there. */
+    /** Reads one app; returns an empty list if it does not exist. */
     CompletableFuture<List<AppReading>> app(AppKey key) {
         if (!member.allows(key.namespace())) {
             return CompletableFuture.completedFuture(List.of());
@@ -87,7 +87,7 @@ final class ClusterReader {
         });
     }
 
-    /** All apps that a release has locked, in the namespaces that the fleet names, or everywhere. */
+    /** Reads all apps that a release has locked, in the cluster's configured namespaces or else in all namespaces. */
     CompletableFuture<List<AppReading>> underWay() {
         return Asked.list(member, KIND, RELEASED)
                 .thenCompose(all -> Futures.all(all.stream()
@@ -96,7 +96,7 @@ final class ClusterReader {
                         .toList()));
     }
 
-    /** What the record says of these apps. */
+    /** Reads the records of these apps. */
     CompletableFuture<Map<AppKey, AppRecord>> records(Set<AppKey> apps) {
         List<AppKey> keys = List.copyOf(apps);
         return Futures.all(keys.stream().map(this::record).toList())
@@ -104,7 +104,7 @@ final class ClusterReader {
                         IntStream.range(0, keys.size()).boxed().collect(Collectors.toMap(keys::get, records::get)));
     }
 
-    /** The names of all apps in a namespace, for somebody who has mistyped one. */
+    /** Lists all apps, for suggestions after a mistyped name. */
     CompletableFuture<List<AppKey>> names() {
         return Asked.list(member, KIND, Selector.EVERYTHING)
                 .thenApply(all -> all.stream().map(AppKey::of).toList());
@@ -140,7 +140,7 @@ final class ClusterReader {
         Instant now = scheduler.now();
         Seen seen = leases.compute(key, (same, before) -> {
             if (before == null) {
-                // nothing but the clock of the driver says how old it is
+                // On the first read, only the holder's own timestamp shows the Lease's age.
                 Instant renewed = Optional.ofNullable(lease.getSpec().getRenewTime())
                         .map(time -> time.toInstant())
                         .orElse(now);
@@ -159,7 +159,7 @@ final class ClusterReader {
                 Optional.empty());
     }
 
-    /** No decision depends on the record: who may not read it sees the rest. */
+    /** No decision depends on the record, so a user without permission to read it still sees everything else. */
     private CompletableFuture<AppRecord> record(AppKey key) {
         return orIfForbidden(
                 KubeCalls.find(cluster, Kind.CONFIG_MAP, key.namespace(), ReleaseLabels.own(key.app()))
@@ -167,7 +167,7 @@ final class ClusterReader {
                 () -> CompletableFuture.completedFuture(AppRecord.NONE));
     }
 
-    /** Pods are looked at only where some are missing. */
+    /** Lists pods only if some replicas are not ready. */
     private CompletableFuture<List<FailingPod>> failing(HasMetadata stable, Optional<HasMetadata> canary) {
         boolean missing = Stream.concat(Stream.of(stable), canary.stream())
                 .anyMatch(each -> WorkloadFields.readyReplicas(each) < Workloads.replicas(each));
@@ -194,7 +194,7 @@ final class ClusterReader {
                 .isPresent();
     }
 
-    /** Roles of earlier versions allow to list these kinds, and not to get one object. */
+    /** Falls back to a list, because the RBAC roles of earlier versions grant list but not get on these kinds. */
     private <T extends HasMetadata> CompletableFuture<Optional<T>> find(Kind<T> kind, String namespace, String name) {
         return orIfForbidden(
                 KubeCalls.find(cluster, kind, namespace, name),

@@ -19,15 +19,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * What the clusters of a fleet show of releases, once or again and again. Each cluster is asked by itself, so that a
- * slow one holds up no other. An idle cluster costs one small request a second: a watch would not tell that a cluster
- * has gone silent.
+ * Reads the state of releases from the clusters of a fleet, once or repeatedly. Each cluster is polled independently,
+ * so a slow one does not delay the others. An idle cluster costs one small request per second. A watch is not used
+ * because it would not detect an unreachable cluster.
  *
  * <p>Thread-safe.
  */
 public final class FleetWatch implements AutoCloseable {
     private static final Duration EVERY = Duration.ofSeconds(1);
-    /** An answer may take this long before people are told that there is none. */
+    /** How long a response may take before the cluster is reported as unreachable. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final List<Loop> loops;
@@ -35,7 +35,7 @@ public final class FleetWatch implements AutoCloseable {
     private final Scheduler scheduler;
     private boolean closed;
 
-    /** @param only one app, whether or not it is being released; empty: all that are */
+    /** @param only a single app, whether or not it is being released; if empty, all apps that are being released */
     public FleetWatch(Fleet fleet, Optional<AppKey> only, Scheduler scheduler) {
         this.only = only;
         this.scheduler = scheduler;
@@ -44,7 +44,7 @@ public final class FleetWatch implements AutoCloseable {
                 .toList();
     }
 
-    /** Asks every cluster once; completes when all have answered or failed, and never fails itself. */
+    /** Polls every cluster once. Completes when all have responded or failed, and never fails. */
     public CompletableFuture<List<ClusterReading>> once() {
         return Futures.all(loops.stream().map(Loop::apps).toList())
                 .thenCompose(
@@ -52,17 +52,17 @@ public final class FleetWatch implements AutoCloseable {
                 .thenApply(records -> now());
     }
 
-    /** Asks them until {@link #close}. */
+    /** Polls the clusters until {@link #close}. */
     public void start() {
         loops.forEach(Loop::round);
     }
 
-    /** What is known now. */
+    /** Returns the latest readings. */
     public List<ClusterReading> now() {
         return loops.stream().map(Loop::reading).toList();
     }
 
-    /** The apps of the clusters that answer. */
+    /** Lists the apps of the reachable clusters. */
     public CompletableFuture<Set<AppKey>> names() {
         return Futures.all(loops.stream()
                         .map(loop -> loop.reader.names().exceptionally(failure -> List.of()))
@@ -79,7 +79,10 @@ public final class FleetWatch implements AutoCloseable {
         return closed;
     }
 
-    /** Releases that may have been in this cluster, and have not locked it: its record tells. */
+    /**
+     * Returns the releases that include this cluster. If one has not locked the cluster, the record shows whether it
+     * has finished there.
+     */
     private Map<AppKey, String> elsewhere(String cluster) {
         Map<AppKey, String> found = new HashMap<>();
         for (ClusterReading reading : now()) {
@@ -92,11 +95,11 @@ public final class FleetWatch implements AutoCloseable {
         return found;
     }
 
-    /** One cluster. */
+    /** The polling loop of one cluster. */
     private final class Loop {
         private final ClusterReader reader;
         private List<AppReading> apps = List.of();
-        /** Releases whose record was read since the cluster was last locked by them. */
+        /** Releases whose record has been read since they last locked the cluster. */
         private final Map<AppKey, String> known = new HashMap<>();
 
         private Map<AppKey, AppRecord> records = Map.of();
@@ -134,11 +137,14 @@ public final class FleetWatch implements AutoCloseable {
             }
             KubeException cause = KubeCalls.cause(reader.name(), "read deployments", failed);
             Instant since = failure.map(Silence::since).or(() -> asked).orElseGet(scheduler::now);
-            // a call that had no answer in time is followed by the next: the time goes on
+            // A timed-out call is followed by the next one, so the outage keeps its original start time.
             failure = Optional.of(new Silence(since, cause.reason() == Reason.TIMEOUT ? "" : cause.words()));
         }
 
-        /** Reads the records of releases that are elsewhere, once for each time that they had locked this cluster. */
+        /**
+         * Reads the records of releases that are in progress in other clusters, once for each time they have locked
+         * this cluster.
+         */
         CompletableFuture<Void> records() {
             Map<AppKey, String> wanted = elsewhere(reader.name());
             synchronized (this) {
@@ -152,7 +158,7 @@ public final class FleetWatch implements AutoCloseable {
                     if (failed == null) {
                         records = found;
                         wanted.forEach((app, release) -> {
-                            // the line about the end comes a moment after the cluster is unlocked
+                            // The final line is written shortly after the cluster is unlocked.
                             if (found.get(app).of(release).isEmpty()
                                     || ReleaseOverview.end(found.get(app), release)
                                             .isPresent()) {

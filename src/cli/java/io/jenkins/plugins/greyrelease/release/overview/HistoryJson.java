@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** History and versions as JSON, for programs: keys are added, and none changes. */
+/** Formats history and versions as machine-readable JSON. Keys may be added but never change. */
 public final class HistoryJson {
     private HistoryJson() {}
 
-    /** What was released, and what else was done. */
+    /** Formats the releases and other actions. */
     public static ObjectNode of(ReleaseHistory history) {
         ObjectNode node = Json.createObjectNode();
         ArrayNode all = node.putArray("releases");
@@ -59,7 +59,7 @@ public final class HistoryJson {
                         () -> node.putNull("end"));
     }
 
-    /** What runs where. */
+    /** Formats the versions that run in each cluster. */
     public static ObjectNode of(List<FleetVersions.AppVersions> apps, FleetVersions fleet) {
         ObjectNode node = Json.createObjectNode();
         ArrayNode all = node.putArray("apps");

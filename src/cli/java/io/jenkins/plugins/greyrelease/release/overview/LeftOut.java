@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Clusters that a release went on without, until they run what the others do. Pure. */
+/** Lists the clusters that were excluded from a release and have not caught up with the others. Pure. */
 public final class LeftOut {
     private LeftOut() {}
 
-    /** A line for each. */
+    /** Returns one line per excluded cluster and app. */
     public static List<String> of(List<ClusterReading> clusters) {
         Map<String, String> lines = new TreeMap<>();
         for (ClusterReading reading : clusters) {
@@ -30,7 +30,7 @@ public final class LeftOut {
         return List.copyOf(lines.values());
     }
 
-    /** Whether the cluster does not answer, or runs something else than the others. */
+    /** Whether the cluster is unreachable or runs a different version than the others. */
     private static boolean isOut(ExcludedCluster out, AppReading app, List<ClusterReading> clusters) {
         return clusters.stream()
                 .filter(other -> other.cluster().equals(out.cluster()))

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Releases under way as JSON, for programs: keys are added, and none changes. */
+/** Formats in-progress releases as machine-readable JSON. Keys may be added but never change. */
 public final class OverviewJson {
     private OverviewJson() {}
 
-    /** The releases, apps that were asked for and are not being released, and clusters that do not answer. */
+    /** Formats the releases, the requested apps that are not being released, and the unreachable clusters. */
     public static ObjectNode of(List<ClusterReading> clusters, Instant now) {
         ObjectNode node = Json.createObjectNode().put("at", now.toString());
         ArrayNode releases = node.putArray("releases");

@@ -21,16 +21,16 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Puts the addresses of pods where rules for proxies name a Service: proxies outside the cluster cannot resolve its
- * name, and pods change while the rules do not.
+ * Replaces Service names in proxy rules with pod addresses. Proxies outside the cluster cannot resolve Service names,
+ * and pods change while the rules do not.
  *
- * <p>Worked example: {@code ["cart.shop.svc:80"]} becomes {@code ["10.1.0.7:8080", "10.1.0.9:8080"]}. Other addresses
- * stay.
+ * <p>For example, {@code ["cart.shop.svc:80"]} becomes {@code ["10.1.0.7:8080", "10.1.0.9:8080"]}. Other addresses are
+ * unchanged.
  */
 record PodAddresses(String namespace, List<Service> services, List<EndpointSlice> slices) {
     private static final String SERVICE = "kubernetes.io/service-name";
 
-    /** The rules with addresses, one app a line. */
+    /** Returns the rules with resolved addresses, one app per line. */
     String in(String rules) throws JsonProcessingException {
         JsonNode all = Json.readTree(rules);
         List<String> apps = new ArrayList<>();
@@ -75,7 +75,7 @@ record PodAddresses(String namespace, List<Service> services, List<EndpointSlice
             return List.of();
         }
         List<String> ready = pods(address, port.get(), conditions -> !Boolean.FALSE.equals(conditions.getReady()));
-        // as kube-proxy does: pods that are told to end are better than none
+        // Like kube-proxy, fall back to terminating pods that are still serving.
         return ready.isEmpty()
                 ? pods(address, port.get(), conditions -> Boolean.TRUE.equals(conditions.getServing()))
                 : ready;
@@ -87,7 +87,7 @@ record PodAddresses(String namespace, List<Service> services, List<EndpointSlice
             if (!address.service().equals(slice.getMetadata().getLabels().get(SERVICE))) {
                 continue;
             }
-            // a Service without pods has a slice without ports
+            // A Service without pods has a slice without ports.
             Optional<EndpointPort> its = Objects.requireNonNullElse(slice.getPorts(), List.<EndpointPort>of()).stream()
                     .filter(each -> Objects.requireNonNullElse(each.getName(), "")
                             .equals(Objects.requireNonNullElse(port.getName(), "")))

@@ -22,13 +22,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Follows the rules for proxies in one ConfigMap, and the pods that they lead to. While the cluster does not answer, or
- * the rules cannot be read, the last ones hold.
+ * Watches the proxy rules in one ConfigMap and the pods that they route to. The last rules stay in effect while the
+ * cluster is unreachable or the rules cannot be read.
  *
- * <p>Threads: listeners are called one at a time.
+ * <p>Listeners are called one at a time.
  */
 public final class RulesFollower implements AutoCloseable {
-    /** Pods, slices and rules often change together. */
+    /** The debounce window. Pods, slices and rules often change together. */
     private static final Duration WINDOW = Duration.ofMillis(25);
 
     private final Cluster cluster;
@@ -44,14 +44,14 @@ public final class RulesFollower implements AutoCloseable {
     private String last = "";
     private String said = "";
 
-    /** Which ConfigMap. */
+    /** Identifies the ConfigMap. */
     public record Place(Cluster cluster, String namespace, String name) {}
 
     /**
-     * Begins to follow.
+     * Starts watching.
      *
-     * @param rules gets them as JSON whenever they are other ones
-     * @param trouble gets a sentence when they cannot be followed, and an empty one when they can again
+     * @param rules receives the rules as JSON whenever they change
+     * @param trouble receives an error message when the rules cannot be read, and an empty string on recovery
      */
     public RulesFollower(Place place, Scheduler scheduler, Ids ids, Consumer<String> rules, Consumer<String> trouble) {
         this.cluster = place.cluster();
@@ -102,7 +102,7 @@ public final class RulesFollower implements AutoCloseable {
         return Stream.of(maps, services, slices);
     }
 
-    /** @return what is wrong with the rules */
+    /** @return the problem with the rules, or an empty string */
     private String read(ConfigMap map) {
         try {
             String now = new PodAddresses(namespace, services.all(), slices.all())

@@ -16,8 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Serves rules over HTTP. Who has them sends their {@code ETag} back in {@code If-None-Match}; with {@code ?wait=30}
- * the answer comes as soon as there are other ones, at the latest after so many seconds.
+ * Serves rules over HTTP with long polling. A client sends the {@code ETag} of its current rules in
+ * {@code If-None-Match}. With {@code ?wait=30}, the response is sent as soon as the rules change, or after that many
+ * seconds.
  */
 public final class RulesServer implements AutoCloseable {
     private static final Pattern WAIT = Pattern.compile("wait=([1-9]|[1-5][0-9]|60)");
@@ -27,7 +28,7 @@ public final class RulesServer implements AutoCloseable {
     private static final int BAD_METHOD = 405;
     private static final int UNAVAILABLE = 503;
 
-    /** The rules that hold, and what comes when others do. */
+    /** The current rules, and a future that completes when they are replaced. */
     private record State(String rules, String tag, CompletableFuture<Void> over) {
         static State of(String rules) {
             String tag = rules.isEmpty() ? "" : '"' + Hashes.sha256(rules).substring(0, 16) + '"';
@@ -44,7 +45,7 @@ public final class RulesServer implements AutoCloseable {
     });
     private final AtomicReference<State> state = new AtomicReference<>(State.of(""));
 
-    /** @throws IOException if the address cannot be had */
+    /** @throws IOException if the address cannot be bound */
     public RulesServer(InetSocketAddress address, Scheduler scheduler) throws IOException {
         this.scheduler = scheduler;
         server = HttpServer.create(address, 0);
@@ -53,12 +54,11 @@ public final class RulesServer implements AutoCloseable {
         server.start();
     }
 
-    /** Where it listens. */
     public InetSocketAddress address() {
         return server.getAddress();
     }
 
-    /** Other rules hold from now on. */
+    /** Replaces the served rules. */
     public void offer(String other) {
         state.getAndSet(State.of(other)).over().complete(null);
     }
@@ -72,7 +72,7 @@ public final class RulesServer implements AutoCloseable {
         } else if (query != null && !wait.matches()) {
             send(exchange, BAD_REQUEST, "the only parameter is wait, with 1 to 60 seconds\n");
         } else if (query != null && (now.rules().isEmpty() || now.tag().equals(known(exchange)))) {
-            // no thread is held meanwhile
+            // Wait without blocking a thread.
             CompletableFuture<Void> late = new CompletableFuture<>();
             Scheduler.Timer timer =
                     scheduler.after(Duration.ofSeconds(Integer.parseInt(wait.group(1))), () -> late.complete(null));
@@ -87,7 +87,7 @@ public final class RulesServer implements AutoCloseable {
         try {
             sendRules(exchange, state.get());
         } catch (IOException e) {
-            // who asked has gone, and asks again when he is back
+            // The client has disconnected, and will poll again when it reconnects.
             exchange.close();
         }
     }

@@ -1,2 +1,2 @@
-/** Rules for proxies, with the addresses of pods: followed in a cluster, served over HTTP, written into a file. */
+/** Proxy rules with resolved pod addresses: watched in a cluster, served over HTTP, and written to a file. */
 package io.jenkins.plugins.greyrelease.release.proxy;

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Set;
 
 /**
- * File modes of volumes, as format 1 misread them: of a number with a 0 in its middle that octal digits
- * follow, it kept those digits alone. 504, the mode 0770, became 4. It wrote what it had read, and its labels hold
- * hashes of it.
+ * Handles volume file modes that format 1 misread. If a decimal number had a 0 in the middle followed by octal digits,
+ * format 1 kept only those digits: 504 (mode 0770) became 4. It wrote the misread values back, and its labels hold
+ * hashes of them.
  */
 public final class FileModes {
     /** The fields of a pod template that hold a mode. */
@@ -15,13 +15,14 @@ public final class FileModes {
 
     private FileModes() {}
 
-    /** Whether this mode can be the result of misreading; hardly anybody wants such a mode. */
+    /** Whether this mode may have been misread. Such modes are hardly ever intended. */
     public static boolean mayBeMisread(int mode) {
         return mode < 8;
     }
 
     /**
-     * Whether one mode is the misread form of the other, from a cluster or from a manifest, where 0400 was read as 400.
+     * Whether the first mode is the misread form of the second, either from a cluster or from a manifest, where 0400
+     * was read as 400.
      */
     public static boolean spoiled(int mode, int before) {
         return mode != before
@@ -41,7 +42,7 @@ public final class FileModes {
                 .anyMatch(mode -> mayBeMisread(mode.intValue()));
     }
 
-    /** A pod template with the file modes as format 1 had them; changes the tree. */
+    /** Converts the file modes of a pod template to their format 1 values. Modifies the tree in place. */
     public static JsonNode misread(JsonNode tree) {
         for (String field : FIELDS) {
             for (JsonNode parent : tree.findParents(field)) {

@@ -13,19 +13,22 @@ import java.util.stream.IntStream;
 /** Finds the code and the arguments of a message that was stored as English text only, so that it can be translated. */
 public final class SentenceTable {
 
-    /** A template with at most this many letters has only single words as its arguments. */
+    /** The arguments of a template with at most this many letters match only single words. */
     private static final int FEW = 3;
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d}");
 
     private final List<Template> templates;
 
-    /** @param separator whether it has no words, such as {@code {0}: {1}}; then one of its arguments must be known */
+    /**
+     * @param separator whether the template has no words, such as {@code {0}: {1}}; if so, one of its arguments must be
+     *     a known message
+     */
     private record Template(Pattern english, String code, boolean separator) {
 
         static Template of(String english, String code) {
             String letters = english.replaceAll("\\P{L}", "");
-            // "{0} in {1}" would otherwise be found in any sentence
+            // "{0} in {1}" would otherwise match almost any sentence.
             String argument = letters.isEmpty() || letters.length() > FEW ? "(.+?)" : "([^\\s,;:?!]+)";
             String regex = Arrays.stream(PLACEHOLDER.split(english, -1))
                     .map(Pattern::quote)
@@ -34,7 +37,7 @@ public final class SentenceTable {
         }
     }
 
-    /** @param codes by English template, whose placeholders must be in ascending order */
+    /** @param codes message codes by English template; placeholders must be in ascending order */
     public SentenceTable(Map<String, String> codes) {
         templates = codes.entrySet().stream()
                 .sorted(Comparator.comparingInt(each ->

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads facts out of English sentences. Formats 1 and 2 stored some facts only as text; this class derives the fields
- * that are written today. The sentences are those of the earlier versions: never reword them.
+ * Parses stored English sentences. Formats 1 and 2 stored some facts only as text, and this class derives the current
+ * structured fields from that text. The patterns must match the stored data, so never reword them.
  */
 public final class StoredSentences {
 
@@ -61,12 +61,12 @@ public final class StoredSentences {
                         .ifPresent(found -> line.put("actor", found.group(found.group(1) == null ? 2 : 1)));
             }
             default -> {
-                // no decision depends on the text of the other kinds
+                // No decision depends on the text of the other kinds.
             }
         }
     }
 
-    /** The number of the batch in the text of a chart mark that has no code. */
+    /** Extracts the batch number from the text of a chart mark that has no code. */
     public static Optional<String> batchNumber(String mark) {
         return NUMBER.matcher(mark).results().findFirst().map(MatchResult::group);
     }

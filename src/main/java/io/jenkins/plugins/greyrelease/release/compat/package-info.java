@@ -1,5 +1,2 @@
-/**
- * Readers of what earlier versions stored. Format 1 is the format of commit {@code da4ad3d}, and format 2 that of
- * commit {@code 93587392}.
- */
+/** Readers for the data that earlier versions stored, in format 1 and format 2. */
 package io.jenkins.plugins.greyrelease.release.compat;

@@ -11,7 +11,7 @@ public record AppKey(String namespace, String app) implements Comparable<AppKey>
                 workload.getMetadata().getNamespace(), workload.getMetadata().getName());
     }
 
-    /** {@code shop/cart}. */
+    /** Returns the qualified name, such as {@code shop/cart}. */
     public String words() {
         return namespace + "/" + app;
     }

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One app in one cluster, as the cluster shows it.
+ * The observed state of one app in one cluster.
  *
  * @param stable the app's own workload
- * @param canary the release's second one
- * @param driver who holds the app's Lease
- * @param record of the app in this cluster
+ * @param canary the release's canary workload
+ * @param driver the holder of the app's Lease
+ * @param record the app's record in this cluster
  * @param failing pods that are not ready
  */
 public record AppReading(
@@ -27,12 +27,12 @@ public record AppReading(
         return AppKey.of(stable);
     }
 
-    /** Id of the release that has locked it; empty: none has. */
+    /** Returns the ID of the release that has locked the app, or an empty string if there is none. */
     public String release() {
         return Workloads.label(stable, ReleaseLabels.RELEASE);
     }
 
-    /** What the record says of that release. */
+    /** Returns the recorded events of that release. */
     List<RecordedEvent> events() {
         return record.of(release());
     }

@@ -17,14 +17,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The answers of a fleet's clusters to one question.
+ * The responses of a fleet's clusters to one query.
  *
- * @param answers by cluster, in the fleet's order
- * @param errors of clusters that did not answer
+ * @param answers by cluster, in fleet order
+ * @param errors by cluster, for the failed requests
  */
 public record Asked<T>(Map<String, T> answers, Map<String, String> errors) {
 
-    /** Asks all at once; never fails. */
+    /** Queries all clusters concurrently. Never fails. */
     public static <T> CompletableFuture<Asked<T>> all(
             Fleet fleet, Function<FleetMember, CompletableFuture<T>> question) {
         List<FleetMember> members = fleet.members();
@@ -49,7 +49,7 @@ public record Asked<T>(Map<String, T> answers, Map<String, String> errors) {
                 });
     }
 
-    /** Objects in the namespaces that the fleet names for a cluster, or everywhere. */
+    /** Lists objects in the cluster's configured namespaces, or in all namespaces if none is configured. */
     public static <T extends HasMetadata> CompletableFuture<List<T>> list(
             FleetMember member, Kind<T> kind, LabelSelector selector) {
         List<String> namespaces = member.spec().namespaces();

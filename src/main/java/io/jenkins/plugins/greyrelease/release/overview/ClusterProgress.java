@@ -5,14 +5,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * How far a release is in one of its clusters.
+ * The progress of a release in one cluster.
  *
- * @param batch the batch that may run, counted from 1; 0: none has begun
- * @param batches how many there are; 0: not known
+ * @param batch the current batch, counted from 1; 0 if none has started
+ * @param batches the total number of batches; 0 if unknown
  * @param fresh pods of the new version
- * @param old pods of the version before
- * @param waiting what it waits for there; empty where it has ended or not begun
- * @param silent why the cluster tells nothing newer; empty: it answers
+ * @param old pods of the old version
+ * @param waiting what the release is waiting for; empty if it has ended or not started in the cluster
+ * @param silent present if the cluster is unreachable, in which case the data may be stale
  * @param failing pods that are not ready
  */
 public record ClusterProgress(
@@ -29,24 +29,24 @@ public record ClusterProgress(
         failing = List.copyOf(failing);
     }
 
-    /** Pods of one version: how many are asked for, and how many are ready. */
+    /** The desired and ready pod counts of one version. */
     public record Pods(int wanted, int ready) {
         static final Pods NONE = new Pods(0, 0);
     }
 
-    /** Where it is. */
+    /** The stage of a cluster. */
     public enum Stage {
         /** The cluster's turn has not come. */
         TO_COME,
         UNDER_WAY,
-        /** It runs the new version. */
+        /** The cluster runs the new version. */
         NEW,
-        /** It was rolled back. */
+        /** The cluster was rolled back. */
         OLD,
-        /** It is in the release, but was not read, or did not answer. */
+        /** The cluster is part of the release, but was not read or is unreachable. */
         UNSEEN;
 
-        /** As JSON has it. */
+        /** Returns the JSON value. */
         public String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }

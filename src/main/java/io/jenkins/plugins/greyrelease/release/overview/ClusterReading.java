@@ -8,12 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one cluster told.
+ * The result of reading one cluster.
  *
- * @param cluster its name
- * @param apps those that were asked for, or that a release has locked
- * @param records of apps that are released elsewhere and are not locked here
- * @param silence why nothing newer is known; then the rest is what was known before
+ * @param apps the requested apps, or those that a release has locked
+ * @param records the records of apps that are being released in other clusters and are not locked in this one
+ * @param silence present if the cluster is unreachable; the other fields then hold the last known data
  */
 public record ClusterReading(
         String cluster, List<AppReading> apps, Map<AppKey, AppRecord> records, Optional<Silence> silence) {
@@ -23,13 +22,16 @@ public record ClusterReading(
     }
 
     /**
-     * A cluster that does not answer, or not as it should.
+     * An outage: the cluster does not respond, or responds with errors.
      *
-     * @param since as far as this process saw
-     * @param why its answer, or the error; empty: there was no answer yet
+     * @param since the start as observed by this process
+     * @param why the error; empty if there has been no response yet
      */
     public record Silence(Instant since, String why) {
-        /** Since when, if this process has looked long enough to tell: a single look does not know. */
+        /**
+         * Returns the start of the outage, if this process has polled long enough to know it. A single read is not
+         * enough.
+         */
         public Optional<Instant> known(Instant now) {
             return Duration.between(since, now).toSeconds() > 0 ? Optional.of(since) : Optional.empty();
         }

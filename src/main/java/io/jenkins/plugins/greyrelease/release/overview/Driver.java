@@ -5,41 +5,41 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The process that drives a release, as its Lease shows it.
+ * The process that owns a release, according to its Lease.
  *
- * @param holder controller or machine, run, and a nonce of the process; empty: nobody
- * @param lastSign when it last renewed the Lease: as we saw it or, at the first look, on the driver's own clock
- * @param lasts how long the Lease counts after that
- * @param hidden since when its cluster does not answer; empty: it does
+ * @param holder the controller or machine, the run, and a process nonce; empty if there is no holder
+ * @param lastSign the time of the last renewal as observed locally, or by the holder's clock on the first read
+ * @param lasts the lease duration
+ * @param hidden since when the cluster has been unreachable; empty if it is reachable
  */
 public record Driver(String holder, Optional<Instant> lastSign, Duration lasts, Optional<Instant> hidden) {
-    /** A driver renews its Lease every ten seconds; a little later is no reason to worry. */
+    /** An owner renews its Lease every ten seconds. This allows for a small delay. */
     private static final Duration QUIET = Duration.ofMillis(11_500);
 
-    /** Nobody holds the Lease. */
+    /** The Lease has no holder. */
     public static final Driver NONE = new Driver("", Optional.empty(), Duration.ZERO, Optional.empty());
 
-    /** How it is. */
+    /** The liveness of the owner. */
     public enum State {
         ALIVE,
-        /** It has missed a renewal. */
+        /** The owner has missed a renewal. */
         QUIET,
-        /** Its Lease is over: any process may go on with the release. */
+        /** The Lease has expired, so any process may resume the release. */
         DEAD,
         NONE
     }
 
-    /** The holder as people know it: without the nonce of the process and the release, which end it. */
+    /** Returns the holder for display, without the trailing process nonce and release ID. */
     public String process() {
         return holder.replaceFirst("/[^/]*/[^/]*$", "");
     }
 
-    /** The same in a cluster that does not answer. */
+    /** Returns a copy for a cluster that has been unreachable since the given time. */
     Driver hiddenSince(Instant since) {
         return new Driver(holder, lastSign, lasts, Optional.of(since));
     }
 
-    /** How it is, or was when its cluster last told. */
+    /** Returns the current state, or the last known state if the cluster is unreachable. */
     public State state(Instant now) {
         if (holder.isEmpty()) {
             return State.NONE;

@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.release.overview;
 
 /**
- * A pod that is not ready, and does not only start.
+ * A pod that is not ready for a reason other than normal startup.
  *
- * @param pod its name
- * @param fresh whether it is of the version that is released
- * @param why in the cluster's words
+ * @param pod the pod name
+ * @param fresh whether the pod runs the new version
+ * @param why the reason that Kubernetes reports
  */
 public record FailingPod(String pod, boolean fresh, String why) {}

@@ -20,14 +20,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Which version of each app runs in which cluster.
+ * The version of each app in each cluster.
  *
- * @param apps by name
- * @param clusters that answered
- * @param errors clusters that did not answer, and why: their part is missing
+ * @param apps sorted by name
+ * @param clusters the clusters that responded
+ * @param errors the error of each cluster that did not respond and whose data is missing
  */
 public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<String, String> errors) {
-    /** Parts of Kubernetes itself differ from cluster to cluster. */
+    /** System namespaces are skipped, because Kubernetes components differ between clusters. */
     private static final String SYSTEM = "kube-";
 
     public FleetVersions {
@@ -36,9 +36,9 @@ public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<S
     }
 
     /**
-     * An app.
+     * The versions of one app.
      *
-     * @param versions that of most clusters first
+     * @param versions the most widely deployed first
      */
     public record AppVersions(AppKey key, List<Version> versions) {
         public AppVersions {
@@ -52,11 +52,12 @@ public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<S
     }
 
     /**
-     * A version.
+     * One version of an app.
      *
-     * @param images of the containers that the app has in every cluster, as one of the clusters names them
-     * @param clusters that run it
-     * @param releasing those of them in which a release of the app is under way
+     * @param images the images of the containers that the app has in every cluster, as referenced in one of the
+     *     clusters
+     * @param clusters the clusters that run this version
+     * @param releasing the subset in which a release of the app is in progress
      */
     public record Version(List<String> images, List<String> clusters, List<String> releasing) {
         public Version {
@@ -66,7 +67,7 @@ public record FleetVersions(List<AppVersions> apps, List<String> clusters, Map<S
         }
     }
 
-    /** Asks all clusters; never fails. */
+    /** Queries all clusters. Never fails. */
     public static CompletableFuture<FleetVersions> of(Fleet fleet) {
         return Asked.all(fleet, member -> Asked.list(member, WorkloadStrategies.DEFAULT.kind(), Selector.EVERYTHING))
                 .thenApply(asked -> new FleetVersions(

@@ -20,15 +20,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A release as the records of its clusters tell it together.
+ * A release as reconstructed from the records of its clusters.
  *
- * @param release its id
- * @param begun its first line: when it began, unless older lines are gone
- * @param by who asked for it; empty: not known
- * @param what images and plan; empty: its first lines are gone
- * @param clusters how it stands or ended in each cluster that it has changed
- * @param deeds what people did meanwhile: votes, pauses, promotions, rollbacks
- * @param end how it ended; empty: it has not, or the record does not say
+ * @param release the release ID
+ * @param begun the start time, or the time of the oldest remaining line
+ * @param by the requester; empty if unknown
+ * @param what the images and plan; empty if the first lines have been dropped
+ * @param clusters the current or final stage of each changed cluster
+ * @param deeds user actions during the release: votes, pauses, promotions, rollbacks
+ * @param end empty if the release has not ended or its end was not recorded
  */
 public record PastRelease(
         String release,
@@ -45,7 +45,7 @@ public record PastRelease(
         deeds = List.copyOf(deeds);
     }
 
-    /** When the last thing happened that this tells; the end of time while it is under way. */
+    /** Returns the time of the last event, or {@link Instant#MAX} while the release is in progress. */
     Instant last() {
         if (clusters.containsValue(Stage.UNDER_WAY)) {
             return Instant.MAX;
@@ -59,7 +59,7 @@ public record PastRelease(
                 .orElseThrow();
     }
 
-    /** What a person did. */
+    /** A user action. */
     public record Deed(Instant at, Message message) {
 
         /** The English text. */
@@ -72,7 +72,7 @@ public record PastRelease(
      * The end of a release.
      *
      * @param outcome such as {@code rolled-back}
-     * @param message the reason; empty if it was simply released
+     * @param message the reason; empty after a plain success
      */
     public record End(Instant at, String outcome, Message message) {
 
@@ -82,7 +82,7 @@ public record PastRelease(
         }
     }
 
-    /** A line, and the cluster whose record has it. */
+    /** A record line and its cluster. */
     private record Line(String cluster, RecordedEvent event) {}
 
     /**
@@ -114,7 +114,7 @@ public record PastRelease(
                 .flatMap(each -> each.origin(release).stream())
                 .findFirst();
         Map<String, Stage> clusters = new TreeMap<>();
-        // a cluster that was not changed has the last line of a rollback alone
+        // An unchanged cluster has only the final line of a rollback.
         lines.stream()
                 .filter(line -> !line.event().is(Kind.ENDED))
                 .forEach(line ->
@@ -138,8 +138,8 @@ public record PastRelease(
     }
 
     /**
-     * Each once: what concerns the whole release is in the record of every cluster. That somebody is asked is told
-     * until there is an answer.
+     * Returns the distinct user actions; release-wide events appear in the record of every cluster. An approval request
+     * is included only while it is the newest event.
      */
     private static List<Deed> deeds(List<RecordedEvent> events) {
         Optional<RecordedEvent> newest = events.stream().reduce((before, last) -> last);

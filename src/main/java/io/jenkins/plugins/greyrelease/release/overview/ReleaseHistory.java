@@ -22,11 +22,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What was released, and what else was done to apps, as far as the records of the clusters reach back.
+ * The releases and other actions on apps that the clusters' records still contain.
  *
  * @param releases the oldest first
- * @param deeds what was done outside of releases, the oldest first
- * @param errors clusters that did not answer, and why: their part is missing
+ * @param deeds actions outside of releases, the oldest first
+ * @param errors the error of each cluster that did not respond and whose data is missing
  */
 public record ReleaseHistory(List<PastRelease> releases, List<AppDeed> deeds, Map<String, String> errors) {
     private static final String PREFIX = ReleaseLabels.own("");
@@ -37,10 +37,12 @@ public record ReleaseHistory(List<PastRelease> releases, List<AppDeed> deeds, Ma
         deeds = List.copyOf(deeds);
     }
 
-    /** Something that was done to an app in one cluster. */
+    /** An action on an app in one cluster. */
     public record AppDeed(AppKey key, String cluster, AppDeeds.Deed deed) {}
 
-    /** What of it happened then or later, with the whole of each release in which something did. */
+    /**
+     * Returns the history from the given time on. A release is included in full if any of its events is in that period.
+     */
     public ReleaseHistory since(Instant from) {
         return new ReleaseHistory(
                 releases.stream().filter(each -> !each.last().isBefore(from)).toList(),
@@ -49,9 +51,9 @@ public record ReleaseHistory(List<PastRelease> releases, List<AppDeed> deeds, Ma
     }
 
     /**
-     * Reads it; never fails.
+     * Reads the history. Never fails.
      *
-     * @param only one app; empty: all
+     * @param only a single app; if empty, all apps
      */
     public static CompletableFuture<ReleaseHistory> of(Fleet fleet, Optional<AppKey> only) {
         return Asked.all(fleet, member -> records(member, only)).thenApply(asked -> {

@@ -25,16 +25,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A release that is under way, as its clusters show it together.
+ * A release in progress, combined from the state of all its clusters.
  *
- * @param release its id
- * @param key of the app
- * @param from images of the version before; none: not known
- * @param to images of the new version; none: not known
- * @param origin who began it and when; empty: not known
- * @param driver the process that drives it
- * @param waiting what it waits for now
- * @param clusters in the release's order
+ * @param release the release ID
+ * @param from images of the old version; empty if unknown
+ * @param to images of the new version; empty if unknown
+ * @param origin who started the release and when; empty if unknown
+ * @param driver the process that owns the release
+ * @param waiting what the release is waiting for
+ * @param clusters in release order
  */
 public record ReleaseOverview(
         String release,
@@ -54,7 +53,7 @@ public record ReleaseOverview(
     /** An app in a cluster that a release has locked. */
     private record Place(ClusterReading cluster, AppReading app) {}
 
-    /** All releases that these clusters show, by app. */
+    /** Returns all releases found in these clusters, sorted by app. */
     public static List<ReleaseOverview> of(List<ClusterReading> clusters, Instant now) {
         Map<List<Object>, List<Place>> releases = new LinkedHashMap<>();
         clusters.forEach(cluster -> cluster.apps().stream()
@@ -98,7 +97,7 @@ public record ReleaseOverview(
                         .findFirst()
                         .or(() -> first.canary().map(ReleaseOverview::images))
                         .orElse(List.of()),
-                // whoever goes on with a release does not write this into the clusters that follow
+                // A process that resumes a release does not write the origin to later clusters, so search all records.
                 Stream.concat(
                                 places.stream().map(place -> place.app().record()),
                                 clusters.stream()
@@ -110,7 +109,7 @@ public record ReleaseOverview(
                 progress);
     }
 
-    /** Those that the release was asked for; none while the record is that of a release before. */
+    /** Returns the clusters of the release, or none while the record still belongs to an earlier release. */
     static List<String> clusters(AppRecord record, String release) {
         return record.of(release).isEmpty() ? List.of() : record.clusters();
     }
@@ -130,7 +129,7 @@ public record ReleaseOverview(
 
     private static ClusterProgress locked(ClusterReading cluster, AppReading app) {
         Pods stable = new Pods(Workloads.replicas(app.stable()), WorkloadFields.readyReplicas(app.stable()));
-        // from the hand-over on, the app's own Deployment is the new version
+        // From the hand-over on, the app's own Deployment runs the new version.
         return new ClusterProgress(
                 cluster.cluster(),
                 Stage.UNDER_WAY,
@@ -151,13 +150,13 @@ public record ReleaseOverview(
                 app.failing());
     }
 
-    /** A cluster that is not locked: it has ended there, or its turn has not come. One that is silent does not say. */
+    /** Returns the stage of an unlocked cluster: finished, still to come, or unknown if the cluster is unreachable. */
     private static Stage ended(ClusterReading cluster, AppKey key, String release) {
         return end(cluster.records().getOrDefault(key, AppRecord.NONE), release)
                 .orElse(cluster.silence().isPresent() ? Stage.UNSEEN : Stage.TO_COME);
     }
 
-    /** How a release has ended in the cluster of this record; empty: it has not. */
+    /** Returns the final stage of a release in this record's cluster, or empty if it has not ended there. */
     static Optional<Stage> end(AppRecord record, String release) {
         return record.of(release).stream()
                 .filter(event -> event.is(Kind.CLUSTER_DONE, Kind.ROLLED_BACK))
@@ -165,7 +164,7 @@ public record ReleaseOverview(
                 .map(event -> event.is(Kind.CLUSTER_DONE) ? Stage.NEW : Stage.OLD);
     }
 
-    /** The one that was heard of last: each cluster has a Lease of its own. */
+    /** Each cluster has its own Lease, so this returns the most recently renewed one. */
     private static Driver driver(List<Place> places, String release) {
         return places.stream()
                 .map(place -> place.cluster()
@@ -181,7 +180,7 @@ public record ReleaseOverview(
     private static Waiting waiting(Driver driver, List<ClusterProgress> clusters, Instant now) {
         Driver.State state = driver.state(now);
         if (state == Driver.State.NONE) {
-            // a process may end once it has paused a release: then nothing is wrong
+            // It is normal for a process to exit after pausing a release.
             return clusters.stream()
                     .flatMap(cluster -> cluster.waiting().stream())
                     .filter(waits -> waits.reason() == Reason.PAUSED)
@@ -209,7 +208,7 @@ public record ReleaseOverview(
                 .min(Comparator.comparing(Waiting::reason)
                         .thenComparing(waits -> waits.since().orElse(Instant.MAX)))
                 .orElseThrow();
-        // the clusters that answer have done their part of the batch
+        // The reachable clusters have finished their part of the batch.
         boolean idle = first.reason() == Reason.CHECK_TO_COME || first.reason() == Reason.TURN;
         return !idle
                 ? first

@@ -5,12 +5,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a release waits for.
+ * The reason why a release is waiting.
  *
- * @param reason the sort
- * @param since when it began to; empty: the clusters do not say
- * @param text in words
- * @param detail the part of the text that is about one cluster, as that cluster has it
+ * @param since the start of the wait; empty if unknown
+ * @param text a human-readable description
+ * @param detail the cluster-specific part of the text, without the cluster name
  */
 public record Waiting(Reason reason, Optional<Instant> since, String text, String detail) {
 
@@ -18,32 +17,32 @@ public record Waiting(Reason reason, Optional<Instant> since, String text, Strin
         this(reason, since, text, text);
     }
 
-    /** What comes first concerns a person most. */
+    /** Ordered by relevance to the user, the most relevant first. */
     public enum Reason {
-        /** No process drives the release. */
+        /** No process owns the release. */
         DRIVER,
-        /** A cluster does not answer. */
+        /** A cluster is unreachable. */
         CLUSTER,
-        /** A person has to put something right, such as an edit of somebody else. */
+        /** A user has to fix something, such as an edit by another client. */
         DECISION,
-        /** Somebody paused it, or a failure did. */
+        /** Paused by a user or after a failure. */
         PAUSED,
-        /** People vote. */
+        /** An approval is pending. */
         VOTE,
         CHECK,
-        /** It is watched at full size. */
+        /** The canary is soaking at full size. */
         SOAK,
         ROLLBACK,
-        /** Pods of a batch start. */
+        /** The pods of a batch are starting. */
         PODS,
-        /** All pods of a batch serve. Its check begins when they do so in the other clusters of the batch too. */
+        /** All pods of a batch are serving. The check starts when the other clusters of the batch are ready too. */
         CHECK_TO_COME,
         /** The app's own Deployment takes over. */
         HANDOVER,
         /** Other clusters come first. */
         TURN;
 
-        /** As JSON has it. */
+        /** Returns the JSON value. */
         public String word() {
             return this == CHECK_TO_COME ? CHECK.word() : name().toLowerCase(Locale.ROOT);
         }

@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a release waits for in a cluster that it has locked. The labels decide; the record adds since when, and what
- * only it knows: checks and votes. Pure.
+ * Determines what a release is waiting for in a cluster that it has locked. The labels are authoritative; the record
+ * adds timestamps, checks and votes. Pure.
  */
 final class WaitingFor {
-    /** What ends the need for a person to act. */
+    /** The events that end a wait for user action. */
     private static final Kind[] GOES_ON = {
         Kind.RESUMED, Kind.PROMOTING, Kind.ROLLING_BACK, Kind.ATTACHED, Kind.BATCH_STARTED, Kind.BATCH_REACHED
     };
@@ -49,7 +49,7 @@ final class WaitingFor {
                 .orElseGet(this::course);
     }
 
-    /** An edit shows in the cluster before the driver has noticed it, and also if nobody drives the release. */
+    /** Detects an edit directly, so that it is shown before the owner notices it, or if the release has no owner. */
     private Optional<Waiting> edited() {
         HasMetadata stable = app.stable();
         String known = Workloads.label(stable, ReleaseLabels.TEMPLATE);
@@ -73,7 +73,7 @@ final class WaitingFor {
                         + ". Put it back to go on, or roll back"));
     }
 
-    /** The driver has stopped in this cluster until a person has done something. */
+    /** Detects that the owner has stopped in this cluster until a user acts. */
     private Optional<Waiting> decision() {
         return last(Kind.PAUSED)
                 .filter(stop -> last(GOES_ON).filter(on -> isAfter(on, stop)).isEmpty())
@@ -120,7 +120,7 @@ final class WaitingFor {
         if (last.filter(each -> each.is(Kind.SOAKING)).isPresent()) {
             return new Waiting(Reason.SOAK, since, last.get().text());
         }
-        // the record gets lines of progress some seconds late: the newest check may be that of the batch before
+        // Progress lines reach the record a few seconds late, so the newest check may belong to the previous batch.
         boolean checks =
                 last(Kind.CHECK_STARTED).filter(each -> each.batch() >= batch).isPresent();
         if (checks
@@ -135,7 +135,7 @@ final class WaitingFor {
                 : new Waiting(Reason.PODS, since(Kind.BATCH_STARTED), "pods of " + name);
     }
 
-    /** An approval that is open: its newest line says so, or is a single vote. */
+    /** Detects a pending approval: its newest line has the outcome "open" or is a single vote. */
     private Optional<Waiting> vote(String batch, RecordedEvent last) {
         if (!last.is(Kind.APPROVAL)
                 || !last.line()
@@ -159,7 +159,7 @@ final class WaitingFor {
                 "vote" + (people.isEmpty() ? "" : " of " + String.join(", ", people)) + " on " + batch));
     }
 
-    /** {@code  of 3}, if the record says how many there are. */
+    /** Returns a suffix such as {@code of 3}, if the record has the number of batches. */
     private String of() {
         return events.stream()
                 .flatMap(each -> ReleaseBeginning.in(each).stream())

@@ -1,5 +1,5 @@
 /**
- * What people look at: what runs where, why a release waits, who did what. Read from the clusters alone, so that a
- * terminal and a page of Jenkins show the same. Begin with {@code ReleaseOverview}.
+ * Read-only views for users: which version runs where, why a release is waiting, and who did what. All data comes from
+ * the clusters, so the command line and Jenkins pages agree. Start reading at {@code ReleaseOverview}.
  */
 package io.jenkins.plugins.greyrelease.release.overview;

@@ -9,23 +9,23 @@ import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.List;
 
 /**
- * Warns of pods that may end as soon as they are told to. Gateways learn that a pod goes some seconds later, and what
- * they send to it until then is lost: 64 of 15,287 requests in one release behind Traefik.
+ * Warns about pods that may exit immediately on SIGTERM. Gateways learn of a terminating pod a few seconds later, and
+ * requests sent to it until then are lost: 64 of 15,287 in one release behind Traefik.
  */
 final class AbruptEnds {
-    /** How long a pod has to serve after it was told to end: Traefik followed endpoints within 2.7 s. */
+    /** How long a terminating pod must keep serving. Traefik applied endpoint changes within 2.7 s. */
     private static final int SECONDS = 5;
 
-    /** What Kubernetes sets where {@code terminationGracePeriodSeconds} is not said. */
+    /** The Kubernetes default for {@code terminationGracePeriodSeconds}. */
     private static final int USUAL_GRACE = 30;
 
     private AbruptEnds() {}
 
     /**
-     * The warning and what to do; empty where a hook delays the end, or where pods go only after their requests have
-     * gone elsewhere.
+     * Returns the warning and its remedy. Returns nothing if a preStop hook delays termination, or if pods are removed
+     * only after traffic has moved away.
      *
-     * @param template of the new version: who has read the warning and added a hook brings it with this release
+     * @param template the new version's template, so that a release that adds the hook gets no warning
      */
     static List<String> of(ReleaseSpec spec, PodTemplateSpec template) {
         boolean delayed = template.getSpec().getContainers().stream()
@@ -41,7 +41,10 @@ final class AbruptEnds {
                         + spec.namespace() + " -p '" + patch(spec.app(), template) + "'");
     }
 
-    /** A strategic merge patch: it finds the container by its name. Kubernetes wants a grace period above the sleep. */
+    /**
+     * Builds a strategic merge patch, which matches the container by name. Kubernetes requires a grace period longer
+     * than the sleep.
+     */
     private static ObjectNode patch(String app, PodTemplateSpec template) {
         Container own = PodImages.ownFirst(app, template).get(0);
         ObjectNode patch = Json.createObjectNode();

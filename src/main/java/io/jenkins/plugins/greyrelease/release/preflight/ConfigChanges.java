@@ -17,13 +17,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** How the configuration of a release differs from the one that runs, which is read from a cluster. */
+/** Compares the configuration of a release with the running configuration, which is read from a cluster. */
 public final class ConfigChanges {
     private ConfigChanges() {}
 
     /**
-     * The lines of {@link ConfigDiff}, against the first of these clusters that knows what it ran before; empty for a
-     * release without configuration. Never fails.
+     * Returns the lines of {@link ConfigDiff} against the first cluster whose old template is known. Returns nothing
+     * for a release without configuration. Never fails.
      */
     public static CompletableFuture<List<String>> of(ReleaseSpec spec, Collection<RolloutContext> places) {
         Optional<RolloutContext> first = places.stream()

@@ -25,15 +25,15 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 /**
- * Whether the configuration that the new pods read is there, or can be written. Only ConfigMaps that releases made are
- * looked at. Reads and dry runs only.
+ * Checks that the configuration of the new pods exists or can be written. Considers only ConfigMaps created by
+ * releases, and uses only reads and dry runs.
  */
 public final class ConfigCheck {
     private final Cluster cluster;
     private final ReleaseSpec spec;
     private final String release;
 
-    /** @param release id that a new release would have */
+    /** @param release the ID that a new release would have */
     public ConfigCheck(Cluster cluster, ReleaseSpec spec, String release) {
         this.cluster = cluster;
         this.spec = spec;
@@ -53,7 +53,7 @@ public final class ConfigCheck {
                 .toList();
     }
 
-    /** Each problem in a sentence. Fails with a {@link KubeException} if the cluster does not answer. */
+    /** Returns one sentence per problem. Fails with a {@link KubeException} if the cluster is unreachable. */
     public CompletableFuture<List<String>> problems(PodTemplateSpec template) {
         Optional<ConfigMap> fresh = spec.change()
                 .config()

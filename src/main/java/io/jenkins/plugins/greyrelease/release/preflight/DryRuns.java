@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionException;
 public final class DryRuns {
     private DryRuns() {}
 
-    /** The problem for a rejected dry run. Throws if the failure is transient. */
+    /** Returns the problem for a rejected dry run. Throws if the failure is transient. */
     public static List<String> refused(Cluster cluster, String what, Throwable failure) {
         KubeException cause = KubeCalls.cause(cluster.name(), what, failure);
         if (cause.passing()) {

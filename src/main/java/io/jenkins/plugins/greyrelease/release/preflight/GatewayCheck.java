@@ -19,15 +19,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Whether the Gateways of a route support what a release writes into it, as the status of their GatewayClass says. A
- * Gateway may accept a route that it cannot carry out: Traefik answered every request with 500 where a rule copied
+ * Checks the status of each GatewayClass to see whether a route's Gateways support what a release writes to the route.
+ * A Gateway may accept a route that it cannot implement: Traefik returned 500 for every request when a rule mirrored
  * requests.
  */
 final class GatewayCheck {
     private final Cluster cluster;
     private final TrafficRoute<?> route;
     private final Division division;
-    /** Features that the Gateways need, and what to do without them. */
+    /** The required Gateway features, each with the advice to give if it is missing. */
     private final Map<String, String> needs;
 
     GatewayCheck(Cluster cluster, TrafficRoute<?> route, Division division) {
@@ -37,7 +37,7 @@ final class GatewayCheck {
         this.needs = new TreeMap<>(route.needs(division));
     }
 
-    /** What is not supported, a sentence for each Gateway. */
+    /** Returns one sentence for each Gateway that lacks a feature. */
     CompletableFuture<List<String>> problems() {
         if (needs.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
@@ -60,7 +60,7 @@ final class GatewayCheck {
             return unknown(gateway, name + " has no status.supportedFeatures");
         }
         Map<String, String> missing = new TreeMap<>(needs);
-        // Gateway API 1.1 lists strings, later versions list objects with a name
+        // Gateway API 1.1 lists strings; later versions list objects with a name.
         listed.forEach(feature ->
                 missing.remove(String.valueOf(feature instanceof Map<?, ?> map ? map.get("name") : feature)));
         return missing.isEmpty()
@@ -70,7 +70,7 @@ final class GatewayCheck {
                         + missing.values().iterator().next());
     }
 
-    /** A Gateway that is gone sends no requests. */
+    /** A Gateway that does not exist routes no requests, so it is not a problem. */
     private Optional<String> unread(GatewayName gateway, Throwable cause) {
         Reason reason = cause instanceof KubeException kube ? kube.reason() : null;
         if (reason == Reason.NOT_FOUND) {
@@ -83,7 +83,7 @@ final class GatewayCheck {
         throw new CompletionException(cause);
     }
 
-    /** Where nobody can tell, only copies are refused: other requests may suffer from them. */
+    /** If support is unknown, only mirroring is rejected, because it can break regular requests. */
     private Optional<String> unknown(GatewayName gateway, String why) {
         return division.mirror() == 0
                 ? Optional.empty()

@@ -17,13 +17,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A patch that changes nothing anywhere is most often a mistake in it, and refused. Where the last release of the app
- * was this patch, the same is run again: that ends well, as it does with an image.
+ * Rejects a patch that changes nothing in any cluster, because that usually indicates an error in the patch. If the
+ * app's last release was this same patch, the run is a repeat and succeeds, as it does for an image.
  */
 final class IdlePatch {
     private IdlePatch() {}
 
-    /** The refusal; empty if the patch changes something, comes with something else, or was just released. */
+    /**
+     * Returns the rejection, or empty if the patch changes something, accompanies another change, or was just released.
+     */
     static CompletableFuture<Optional<Result>> refused(
             ReleaseSpec spec, Collection<FleetMember> clusters, List<PreflightResult> answers) {
         Change change = spec.change();

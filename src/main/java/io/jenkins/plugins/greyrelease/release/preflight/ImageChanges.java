@@ -15,21 +15,23 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes which containers get another image, and what looks like an oversight. Pure. */
+/** Describes which containers get another image, and changes that look unintended. Pure. */
 public final class ImageChanges {
     private ImageChanges() {}
 
-    /** What looks like an oversight, in the same form. */
+    /** Returns warnings about changes that look unintended, grouped by cluster. */
     static List<String> doubts(Collection<RolloutContext> places) {
         return lines(places, (before, after) -> Message.texts(doubts(before, after)));
     }
 
-    /** Images of another repository than before, or without a tag, in the same form. */
+    /** Returns warnings about images from a different repository or without a tag, grouped by cluster. */
     public static List<String> fromElsewhere(Collection<RolloutContext> places) {
         return lines(places, (before, after) -> Message.texts(fromElsewhere(before, after)));
     }
 
-    /** Lines for all clusters. A line that is true for some of them only begins with their names. */
+    /**
+     * Describes the image changes of all clusters. A line that applies only to some clusters starts with their names.
+     */
     public static List<String> of(String app, Collection<RolloutContext> places) {
         return lines(places, (before, after) -> changed(app, before, after));
     }
@@ -56,7 +58,10 @@ public final class ImageChanges {
         return images.stream().filter(image -> !others.contains(image)).collect(Collectors.joining(" "));
     }
 
-    /** What is said of the templates before and after, in the same form. */
+    /**
+     * Applies a function to each cluster's old and new template. A resulting line that applies only to some clusters
+     * starts with their names.
+     */
     static List<String> lines(
             Collection<RolloutContext> places, BiFunction<PodTemplateSpec, PodTemplateSpec, List<String>> each) {
         List<RolloutContext> begun = places.stream()
@@ -75,7 +80,10 @@ public final class ImageChanges {
                 .toList();
     }
 
-    /** {@code shop/ledger:1 → shop/ledger:2 in container ledger, init container migrate}; the app's own first. */
+    /**
+     * Returns lines such as {@code shop/ledger:1 → shop/ledger:2 in container ledger, init container migrate}, the main
+     * container first.
+     */
     private static List<String> changed(String app, PodTemplateSpec before, PodTemplateSpec after) {
         Map<String, String> old = images(before);
         Map<String, List<String>> where = new LinkedHashMap<>();
@@ -90,8 +98,8 @@ public final class ImageChanges {
     }
 
     /**
-     * Images of another repository than before or without a tag, and containers that keep an image of a repository that
-     * changes elsewhere.
+     * Warns about images from a different repository or without a tag, and about containers that keep an old image of a
+     * repository that other containers update.
      */
     static List<Message> doubts(PodTemplateSpec before, PodTemplateSpec after) {
         return Stream.concat(

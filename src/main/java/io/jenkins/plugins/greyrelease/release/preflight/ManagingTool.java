@@ -38,7 +38,7 @@ public enum ManagingTool {
         return title;
     }
 
-    /** Whether it reverts changes by itself, and not only when a user runs it. */
+    /** Whether the tool reverts changes automatically, and not only when a user runs it. */
     public boolean reconciles() {
         return reconciles;
     }

@@ -24,14 +24,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Describes another release of an app that is under way in a cluster, to people who want to begin one there: which it
- * is, who began it and when, which process drives it, and what to do.
+ * Describes a conflicting in-progress release to a user who wants to start one in the same cluster: its ID, who started
+ * it and when, which process owns it, and what to do.
  */
 public final class OtherRelease {
-    /** The advice where a release can supersede another one. */
+    /** The advice for superseding another release. */
     public static final String SUPERSEDE = "say supersede: true (grey run --supersede), which rolls it back first";
 
-    /** A Lease that was not renewed for this long belongs to a dead process. Only the text depends on it. */
+    /** A Lease that has not been renewed for this long belongs to a dead process. Affects only the message. */
     private static final Duration GONE = Duration.ofMinutes(2);
 
     private final Cluster cluster;
@@ -40,8 +40,8 @@ public final class OtherRelease {
     private final Instant now;
 
     /**
-     * @param asked the release that wants to begin, as it is in this cluster
-     * @param stable with the other's labels
+     * @param asked the requested release, as resolved for this cluster
+     * @param stable the workload with the other release's labels
      */
     public OtherRelease(Cluster cluster, ReleaseSpec asked, HasMetadata stable, Instant now) {
         this.cluster = cluster;
@@ -92,7 +92,7 @@ public final class OtherRelease {
         });
     }
 
-    /** The process that renews the Lease; empty if none does. */
+    /** Returns the process that is renewing the Lease, or an empty string if there is none. */
     private String driver(Optional<Lease> lease) {
         return lease.map(Lease::getSpec)
                 .filter(spec -> spec.getRenewTime() == null

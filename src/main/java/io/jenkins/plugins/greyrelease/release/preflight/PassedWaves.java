@@ -6,17 +6,18 @@ import io.jenkins.plugins.greyrelease.release.workload.RolloutContext;
 import java.util.List;
 
 /**
- * How many waves of a release under way have passed their checks, as its clusters show it. In doubt a check runs again.
+ * Infers from the clusters how many waves of an in-progress release have passed their checks. If in doubt, a check runs
+ * again.
  *
- * <p>Labels prove that the waves before a cluster's batch have passed, and that batch too if a label says so or the
- * cluster is being promoted. A cluster that has ended has no labels, and only the plan tells which waves it was in. But
- * the plan is made of today's numbers of pods: a cluster that was scaled after its end is in other waves than it was.
- * So the plan alone never passes a wave in which another cluster still has something to do.
+ * <p>Labels prove that the waves before a cluster's current batch have passed. The current batch has passed too if a
+ * label records that or the cluster is being promoted. A finished cluster has no labels, so only the plan shows its
+ * waves. However, the plan uses the current pod counts, and a cluster that was scaled after finishing lands in
+ * different waves. The plan alone therefore never marks a wave as passed if another cluster still has work in it.
  */
 final class PassedWaves {
     private PassedWaves() {}
 
-    /** @param places those of the waves' clusters that have pods */
+    /** @param places the clusters of the waves that have pods */
     static int of(List<Wave> waves, List<RolloutContext> places) {
         int proven = places.stream().mapToInt(PassedWaves::byLabels).max().orElse(0);
         List<RolloutContext> ended = places.stream().filter(PassedWaves::ends).toList();
@@ -35,7 +36,7 @@ final class PassedWaves {
         return upTo(passed, waves);
     }
 
-    /** A plan leaves out batches that add no pod, so the number of a batch is not its place among the waves. */
+    /** A plan omits batches that add no pod, so a batch number is not an index into the waves. */
     private static int upTo(int batch, List<Wave> waves) {
         return (int) waves.stream().filter(wave -> wave.batch() <= batch).count();
     }

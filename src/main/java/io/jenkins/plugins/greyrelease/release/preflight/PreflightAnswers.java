@@ -30,10 +30,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The preflight results of all clusters, and what follows from them together. Pure.
+ * Combines the preflight results of all clusters. Pure.
  *
- * <p>A release that goes forward waits for each of its clusters. A rollback does not: clusters that answer roll back at
- * once.
+ * <p>A forward release waits for all of its clusters. A rollback does not: the reachable clusters roll back
+ * immediately.
  */
 public final class PreflightAnswers {
     private final ReleaseSpec spec;
@@ -49,13 +49,13 @@ public final class PreflightAnswers {
     private final Optional<Message> back;
     private final List<ExcludedCluster> leftOut;
     private final List<PreflightResult> takingPart;
-    /** Clusters of the release that are no longer in the fleet and that nobody has left out. */
+    /** Clusters of the release that are no longer in the fleet and have not been excluded. */
     private final List<String> gone;
 
     /**
-     * @param all of the clusters that were asked
+     * @param all the results of the queried clusters
      * @param absent clusters of the release that are not in the fleet
-     * @param notes of the records of the clusters, where a release is under way
+     * @param notes the exclusions in the clusters' records, if a release is in progress
      */
     PreflightAnswers(
             ReleaseSpec spec,
@@ -89,12 +89,12 @@ public final class PreflightAnswers {
         return Workloads.label(in.stable(), ReleaseLabels.RELEASE);
     }
 
-    /** The release that is under way; empty: none is. */
+    /** Returns the ID of the release in progress, if any. */
     Optional<String> release() {
         return underWay.stream().map(PreflightAnswers::release).findFirst();
     }
 
-    /** The request to plan with: without the clusters that are left out. */
+    /** Returns the request to plan with, without the excluded clusters. */
     PlanRequest request() {
         PlanRequest asked = underWay.stream()
                 .flatMap(each -> Stream.ofNullable(named.get(plan(each))))
@@ -105,7 +105,8 @@ public final class PreflightAnswers {
     }
 
     /**
-     * Value of {@link ReleaseLabels#PLAN}: a release that goes on without a cluster keeps the one that it began with.
+     * Returns the value of {@link ReleaseLabels#PLAN}. A release that continues without a cluster keeps its original
+     * value.
      */
     String plan() {
         return underWay.stream()
@@ -118,7 +119,10 @@ public final class PreflightAnswers {
         return Workloads.label(in.stable(), ReleaseLabels.PLAN);
     }
 
-    /** Why the release rolls back from the start, if the labels of a cluster say so; empty: it does not. */
+    /**
+     * Returns the reason if a cluster's labels show that the release must roll back from the start, and otherwise
+     * empty.
+     */
     Optional<Message> back() {
         return back;
     }
@@ -131,7 +135,7 @@ public final class PreflightAnswers {
                 .findFirst();
     }
 
-    /** A command to roll back that no process has carried out yet. */
+    /** Returns the reason of a rollback command that no process has executed yet. */
     public static Optional<Message> ordered(HasMetadata stable, ReleaseSpec spec) {
         return CommandLabel.read(Workloads.label(stable, ReleaseLabels.ASKED))
                 .filter(order -> order.command() == Command.ROLL_BACK_NOW
@@ -139,12 +143,12 @@ public final class PreflightAnswers {
                 .map(order -> CommandLabel.rollbackReason(order.command(), order.by()));
     }
 
-    /** The results of the clusters that take part, in the release's order. */
+    /** Returns the results of the participating clusters, in release order. */
     List<PreflightResult> takingPart() {
         return takingPart;
     }
 
-    /** Clusters that are left out; in a rollback also those that are no longer in the fleet. */
+    /** Returns the excluded clusters. In a rollback, these include clusters that are no longer in the fleet. */
     List<ExcludedCluster> leftOut() {
         return leftOut;
     }
@@ -163,7 +167,7 @@ public final class PreflightAnswers {
         return out;
     }
 
-    /** Clusters that are in another release than this one, or in one with another plan. */
+    /** Returns the clusters that are in a different release, or in one with a different plan. */
     List<InProgress> others() {
         return underWay.stream().map(PreflightAnswers::release).distinct().count() > 1
                 ? underWay
@@ -173,11 +177,10 @@ public final class PreflightAnswers {
     }
 
     /**
-     * Why the release cannot begin or go on now; empty: it can.
+     * Returns why the release cannot start or resume now, or empty if it can.
      *
      * @param other describes each of {@link #others}
-     * @param fleet the clusters that there are
-     * @param hasBegun whether the release is known to have begun
+     * @param hasBegun whether the release is known to have started
      */
     Optional<Result> obstacle(Function<InProgress, Message> other, Fleet fleet, boolean hasBegun) {
         if (underWay.isEmpty() && !missed.isEmpty()) {
@@ -203,8 +206,8 @@ public final class PreflightAnswers {
     }
 
     /**
-     * Whether a release that has begun waits although no cluster that answers has it. A return to an earlier version
-     * waits only if none answers at all.
+     * Whether a started release must wait although no reachable cluster has its labels. A rollback to an earlier
+     * version waits only if no cluster is reachable.
      */
     private boolean waitsForSilent() {
         boolean others = silent().size() < takingPart.size();
@@ -228,7 +231,7 @@ public final class PreflightAnswers {
         return Optional.of(new Result.Refused(refused));
     }
 
-    /** Whether a cluster answers only after a person has done something. A rollback begins without such a cluster. */
+    /** Whether a cluster will stay unreachable until a user intervenes. A rollback starts without such a cluster. */
     private boolean waitsInVain() {
         return !(spec.change() instanceof Change.Earlier)
                 && silent().stream().anyMatch(each -> each.cause().reason() == Reason.UNTRUSTED);
@@ -241,7 +244,7 @@ public final class PreflightAnswers {
                 + String.join(", ", fleet.names());
     }
 
-    /** A release under way goes on even if one of its other clusters would refuse it by now: that cluster waits. */
+    /** A release in progress resumes even if one of its other clusters would now reject it. That cluster waits. */
     private Optional<Result> goingOn(String release) {
         if (back.isPresent()) {
             return Optional.empty();

@@ -13,13 +13,12 @@ import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.util.function.Supplier;
 
 /**
- * What all releases of one process share.
+ * The dependencies shared by all releases of one process.
  *
- * @param fleets the clusters as they are configured now
- * @param registries those that images may come from, as they are configured now
- * @param extensions what is installed
+ * @param fleets supplies the current cluster configuration
+ * @param registries supplies the current configuration of the image registries
  * @param holder identifies this process in Leases: controller URL, run, and a nonce
- * @param proof lets the next process on this machine take Leases over at once
+ * @param proof lets the next process on this machine take over Leases immediately
  * @param strategy releases the apps' workloads
  */
 public record ProcessContext(
@@ -36,12 +35,12 @@ public record ProcessContext(
         return fleets.get();
     }
 
-    /** The kinds of objects in which requests can be divided. */
+    /** Returns the backends that can split traffic. */
     public TrafficBackends traffic() {
         return new TrafficBackends(extensions);
     }
 
-    /** A new {@link ImageSources}, which asks the registries again. */
+    /** Returns a new {@link ImageSources}, which queries the registries again. */
     public ImageSources supply() {
         return new ImageSources(registries.get(), scheduler);
     }

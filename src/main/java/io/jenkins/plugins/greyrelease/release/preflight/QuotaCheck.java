@@ -12,9 +12,9 @@ public final class QuotaCheck {
     private QuotaCheck() {}
 
     /**
-     * Compares what is left of each quota with the extra pods' needs.
+     * Compares the unused part of each quota with what the extra pods need.
      *
-     * <p>Example: 2 pods left of {@code pods: 12}, ten desired, maxSurge 3: one pod is missing.
+     * <p>For example, with {@code pods: 12}, 10 desired pods and maxSurge 3, the quota is one pod short.
      */
     public static void check(List<ResourceQuota> quotas, PodTemplateSpec template, Limits limits, Problems problems) {
         int extra = limits.surge()

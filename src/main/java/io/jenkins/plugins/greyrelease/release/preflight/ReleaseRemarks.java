@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What people should know about a release before it changes anything, one line for each point. */
+/** Builds the remarks shown to users before a release changes anything, one line each. */
 public final class ReleaseRemarks {
     private ReleaseRemarks() {}
 
@@ -44,7 +44,10 @@ public final class ReleaseRemarks {
                 .toList();
     }
 
-    /** The lines of the pod template that a patch changes, in the first cluster that knows both versions. */
+    /**
+     * Returns the lines of the pod template that a patch changes, for the first cluster in which both versions are
+     * known.
+     */
     public static List<String> patched(ReleaseSpec spec, Collection<RolloutContext> places) {
         return places.stream()
                 .filter(place -> spec.change().patch().isPresent())
@@ -78,7 +81,7 @@ public final class ReleaseRemarks {
     }
 
     /**
-     * One line for each other reference by which clusters pull the new images:
+     * Returns one line for each alternative reference by which clusters pull the new images:
      * {@code gd9-a, gd9-b: image harbor.gd9/…}.
      */
     static List<String> sources(ReleaseSpec spec, Collection<RolloutContext> places) {
@@ -137,10 +140,10 @@ public final class ReleaseRemarks {
     }
 
     /**
-     * Clusters where the autoscaler's maximum is less than the old and the new pods that run together in the last
+     * Lists the clusters whose autoscaler maximum is below the number of old and new pods that run together in the last
      * batch.
      *
-     * <p>Worked example: 10 pods, at most 15: 5 of the 10 new pods fit beside the 10 old ones.
+     * <p>For example, with 10 pods and a maximum of 15, only 5 of the 10 new pods fit beside the 10 old ones.
      */
     static List<String> maxima(Collection<RolloutContext> places) {
         return places.stream()
@@ -160,7 +163,7 @@ public final class ReleaseRemarks {
                 .toList();
     }
 
-    /** What of the manifest is not applied; clusters with the same differences share a line. */
+    /** Lists the manifest fields that are not applied. Clusters with the same differences share a line. */
     public static List<String> notApplied(Collection<RolloutContext> places) {
         Map<UnappliedFields, List<String>> found = alike(places, RolloutContext::notApplied);
         found.keySet().removeIf(what -> what.differences().isEmpty());
@@ -174,7 +177,7 @@ public final class ReleaseRemarks {
         return lines;
     }
 
-    /** The names of the clusters that have the same, by what they have. */
+    /** Groups the cluster names by the given property. */
     private static <T> Map<T, List<String>> alike(Collection<RolloutContext> places, Function<RolloutContext, T> what) {
         return places.stream()
                 .collect(Collectors.groupingBy(

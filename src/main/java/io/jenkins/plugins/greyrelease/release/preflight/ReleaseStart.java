@@ -33,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Runs preflight in all clusters and decides whether a new release begins, one that is under way goes on, or neither.
+ * Runs preflight in all clusters and decides whether to start a new release, resume one in progress, or do neither.
  * Changes nothing.
  */
 public final class ReleaseStart {
@@ -46,7 +46,7 @@ public final class ReleaseStart {
     private final boolean hasBegun;
     private final String nothing;
 
-    /** @param hasBegun whether the release is known to have begun, whatever the clusters that answer say */
+    /** @param hasBegun whether the release is known to have started, regardless of what the reachable clusters show */
     public ReleaseStart(ProcessContext engine, ReleaseSpec spec, String newId, boolean hasBegun) {
         this(engine, spec, newId, hasBegun, "");
     }
@@ -60,7 +60,7 @@ public final class ReleaseStart {
         this.supply = engine.supply();
     }
 
-    /** The result. */
+    /** The outcome of preflight for the whole release. */
     public sealed interface Result {
         /** The release may not begin, with every reason. */
         record Refused(List<Message> problems) implements Result {}
@@ -68,28 +68,28 @@ public final class ReleaseStart {
         /** Another release of the app is under way. */
         record Busy(String release, List<Message> problems) implements Result {}
 
-        /** These clusters still have a release that has ended without them: it is rolled back there first. */
+        /** These clusters still hold a release that ended without them. It is rolled back there first. */
         record Missed(String release, List<String> clusters) implements Result {}
 
         /**
-         * Some clusters do not answer, or answer with an error: the release can neither begin nor go on now.
+         * Some clusters are unreachable or return errors, so the release can neither start nor resume now.
          *
-         * @param clusters which
-         * @param underWay whether the release is under way in those that do, or is known to have begun
+         * @param clusters the affected clusters
+         * @param underWay whether the release is in progress in the other clusters, or is known to have started
          */
         record Unanswered(List<Message> problems, List<String> clusters, boolean underWay) implements Result {}
 
-        /** Nothing is under way that could be taken back. */
+        /** There is no release in progress to roll back. */
         record Gone() implements Result {}
 
         /**
-         * The release may begin or go on.
+         * The release may start or resume.
          *
          * @param plan value of {@code ReleaseLabels.PLAN}
-         * @param back why it rolls back from the start; empty: it does not
-         * @param leftOut clusters that are left out
-         * @param nothing why no cluster has anything to do, if there is more to say than that the version runs already;
-         *     else empty
+         * @param back why the release rolls back from the start; empty if it does not
+         * @param leftOut the excluded clusters
+         * @param nothing why no cluster has anything to do; empty unless the reason is more specific than "the version
+         *     already runs"
          */
         record Open(
                 String release,
@@ -105,7 +105,9 @@ public final class ReleaseStart {
                 return new Open(release, attached, plan, newState, places, back, leftOut, nothing);
             }
 
-            /** The same with an earlier reason for the rollback; without a rollback it stays empty. */
+            /**
+             * Returns a copy with an earlier reason for the rollback. Has no effect if the release is not rolling back.
+             */
             public Open because(Message known) {
                 return known.text().isEmpty() || back.text().isEmpty()
                         ? this
@@ -170,8 +172,8 @@ public final class ReleaseStart {
     }
 
     /**
-     * Asks those clusters again that answered with an error, if another one refuses. A refusal ends the run without
-     * waiting, but it does not hold for a release that is under way, and the labels of such a cluster may say so.
+     * If one cluster rejects the release, retries the clusters that returned a server error. A rejection ends the run
+     * immediately but does not apply to a release in progress, and the labels of those clusters may show one.
      */
     private CompletableFuture<List<PreflightResult>> beforeRefusal(
             Map<String, FleetMember> clusters, List<PreflightResult> answers, int tries) {
@@ -201,7 +203,7 @@ public final class ReleaseStart {
                 hasBegun || answers.stream().anyMatch(PreflightResult.InProgress.class::isInstance));
     }
 
-    /** Which clusters are left out, as the records of the answering clusters say; only read if that matters. */
+    /** Reads the excluded clusters from the records of the reachable clusters, but only if a release is in progress. */
     private CompletableFuture<List<ExcludedCluster>> notes(
             Map<String, FleetMember> clusters, List<PreflightResult> answers) {
         if (answers.stream().noneMatch(PreflightResult.InProgress.class::isInstance)) {
@@ -296,7 +298,7 @@ public final class ReleaseStart {
                 state,
                 places,
                 back.orElse(Message.NONE),
-                // what a new release later finds in that cluster does not belong to it
+                // Bind the exclusion to this release, so that it does not apply to a later release in that cluster.
                 answers.leftOut().stream()
                         .map(each -> attached.isPresent() ? each.of(release) : each)
                         .toList(),
@@ -304,8 +306,8 @@ public final class ReleaseStart {
     }
 
     /**
-     * The pause to keep: one by a person or after a failure. A pause because the run was stopped ends when it is run
-     * again.
+     * Returns the pause to keep, if a user or a failure caused it. A pause caused by stopping the run ends when the
+     * release is rerun.
      */
     private static Optional<PauseReason> pause(List<RolloutContext> found) {
         return found.stream()

@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the version that a rollback leads to, before anything else and for all of its clusters: that of the same
- * rollback if it is under way already, otherwise a new choice ({@link RollbackTargetChoice}). Reads only.
+ * Finds the target version of a rollback for all clusters, before any other step. Reuses the target if the same
+ * rollback is already in progress, and otherwise chooses one with {@link RollbackTargetChoice}. Read-only.
  */
 final class RollbackTargetSearch {
     private final WorkloadStrategy strategy;
@@ -46,32 +46,32 @@ final class RollbackTargetSearch {
         this.change = change;
     }
 
-    /** The result. */
+    /** The search result. */
     sealed interface Found {
         /**
-         * The specification with the version.
+         * The specification with the resolved target.
          *
-         * @param nothing why there is nothing to do; empty: there is
+         * @param nothing why there is nothing to do; empty if there is work
          */
         record Spec(ReleaseSpec spec, String nothing) implements Found {}
 
         /**
-         * No version can be chosen, and preflight will say why: a cluster lacks the app, denies access, or has another
-         * release.
+         * No version can be chosen. Preflight reports the reason: a cluster lacks the app, denies access, or has
+         * another release.
          */
         record Unknown() implements Found {}
 
-        /** The rollback cannot begin. */
+        /** The rollback cannot start. */
         record End(ReleaseStart.Result result) implements Found {}
     }
 
     /**
-     * The answer of one cluster.
+     * The data read from one cluster.
      *
-     * @param stable empty: there is no such workload
-     * @param revisions those of the app and its canaries
+     * @param stable empty if the workload does not exist
+     * @param revisions the revisions of the app and its canaries
      * @param events the record's lines
-     * @param request the specification of the release under way, if the record has it
+     * @param request the specification of the release in progress, if the record has it
      */
     private record Answer(
             String cluster,
@@ -175,9 +175,9 @@ final class RollbackTargetSearch {
     }
 
     /**
-     * The specification with its original version, if the release under way is the same rollback. Of several possible
-     * versions, the plan hash in the labels proves the right one. Empty: it is another release, or one of an earlier
-     * program version that had no common version for all clusters.
+     * Returns the specification with its original target if the release in progress is the same rollback. The plan hash
+     * in the labels identifies the target among the candidates. Returns empty for any other release, including a
+     * rollback by an earlier program version that had no common target for all clusters.
      */
     private Optional<ReleaseSpec> begun(List<Answer> answers, List<String> plans) {
         Stream<RollbackTarget> noted = answers.stream()

@@ -16,14 +16,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Describes the differences between two pod templates. Items of lists are matched by name, so that an added container
- * does not make the others look changed.
+ * Describes the differences between two pod templates. List items are matched by name, so that an added container does
+ * not make the others look changed.
  *
- * <p>Only images and resources are shown with their values. Everything else may hold secrets, so the text only says
- * that it changed.
+ * <p>Only images and resources are shown with their values. Other fields may hold secrets, so they are only reported as
+ * changed.
  *
- * <p>Example: {@code spec.containers.cart.image: shop/cart:1 → shop/cart:2}, {@code spec.containers.cart.env.DB_URL:
- * changed}.
+ * <p>Example: {@code spec.containers.cart.image: shop/cart:1 → shop/cart:2},
+ * {@code spec.containers.cart.env.DB_URL: changed}.
  */
 public final class TemplateChanges {
     private static final Pattern SHOWN = Pattern.compile(".*\\.(image|resources\\..*)");
@@ -31,8 +31,8 @@ public final class TemplateChanges {
     private TemplateChanges() {}
 
     /**
-     * The changes in the first of these clusters that knows both versions, after remarks about the images; empty: none
-     * knows both.
+     * Returns image warnings followed by the changes, for the first cluster in which both versions are known. Returns
+     * nothing if there is no such cluster.
      */
     public static List<Message> of(String app, Collection<RolloutContext> places) {
         return places.stream()
@@ -48,7 +48,10 @@ public final class TemplateChanges {
                 .orElse(List.of());
     }
 
-    /** A line for each part that differs: images first, above all that of the app's own container, then by name. */
+    /**
+     * Returns one line per difference. Images come first, starting with the main container's, and the rest is sorted by
+     * name.
+     */
     public static List<String> of(String app, PodTemplateSpec before, PodTemplateSpec after) {
         Map<String, String> changes = new LinkedHashMap<>();
         compare("", Json.valueToTree(before), Json.valueToTree(after), changes);

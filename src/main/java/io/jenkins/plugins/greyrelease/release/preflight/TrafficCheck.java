@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Checks, without any API call, that the requests for an app can be divided as the release asks. */
+/** Checks, without any API call, that an app's traffic can be split as the release specifies. */
 final class TrafficCheck {
     private final AppRoutes seen;
     private final PolicyReader.Result policies;
@@ -46,7 +46,7 @@ final class TrafficCheck {
         this.conflicts = new RouteConflicts(all, routes, seen.objects().policies());
     }
 
-    /** The routes that the release would divide. */
+    /** The routes that the release would split. */
     List<TrafficRoute<?>> routes() {
         return routes;
     }
@@ -61,7 +61,7 @@ final class TrafficCheck {
         return seen.inUse(routes, switched);
     }
 
-    /** The divisions that differ in their rules: one for each share of users. */
+    /** Returns the traffic splits that have distinct rules, one for each share of users. */
     List<Division> divisions() {
         return IntStream.rangeClosed(1, Math.max(1, policy.usersShare().size()))
                 .mapToObj(batch -> Division.of(1, policy, batch))
@@ -78,7 +78,7 @@ final class TrafficCheck {
         return routes.isEmpty() && needsRoute;
     }
 
-    /** Why the routes of the namespace that name a Service of the app do not lead to it. */
+    /** Explains why routes in the namespace that reference a Service of the app do not lead to the app. */
     List<String> undividedRoutes() {
         return all.stream()
                 .filter(route -> policy.sets(route.name()))
@@ -152,7 +152,7 @@ final class TrafficCheck {
                 .toList();
     }
 
-    /** What does not stop the release, but users should know. */
+    /** Returns warnings, which do not stop the release. */
     List<String> warnings() {
         Set<String> warnings = new LinkedHashSet<>();
         if (!routes.isEmpty() && !policies.unreadable().isEmpty()) {

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends the routes, Services and policies that a traffic release would write as server-side dry runs. This finds the
- * limits of the installed CRDs, fields that they do not have, and objections of webhooks, before any pod starts.
+ * Sends the routes, Services and policies that a traffic release would write as server-side dry runs. This detects
+ * limits and missing fields of the installed CRDs, and webhook rejections, before any pod starts.
  */
 final class TrafficDryRun {
     /** The canary has no ReplicaSet yet, and no check depends on the value. */

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 
 /** The part of preflight for a release that sets routes or switches Services. It only reads and sends dry runs. */
 public final class TrafficPreflight {
-    /** Kinds that can lead to a Service and that no release can divide. */
+    /** Kinds that can route to a Service but whose traffic a release cannot split. */
     private static final List<Kind<GenericKubernetesResource>> UNSUPPORTED =
             List.of(Kind.INGRESS, Kind.TCP_ROUTE, Kind.TLS_ROUTE);
 
@@ -210,7 +210,7 @@ public final class TrafficPreflight {
                         .toList());
     }
 
-    /** For lists that no role has to permit. */
+    /** Treats a forbidden or missing resource as an empty list, for lists that the RBAC roles need not permit. */
     private <T> CompletableFuture<List<T>> orNone(CompletableFuture<List<T>> list) {
         return list.exceptionally(failure -> {
             KubeException cause = KubeCalls.cause(cluster.name(), "list routes and policies", failure);

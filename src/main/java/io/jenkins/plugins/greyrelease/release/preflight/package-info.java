@@ -1,2 +1,2 @@
-/** Whether a release may begin, and where one that is under way goes on. */
+/** Checks whether a release may start, and determines where a release in progress resumes. */
 package io.jenkins.plugins.greyrelease.release.preflight;

@@ -19,24 +19,24 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Finds the digests with which a release under way was begun. A run that continues it means those, even if its tags
- * have moved since.
+ * Finds the digests with which an in-progress release was started. A run that resumes the release uses those digests,
+ * even if the tags have moved since.
  */
 public final class PinnedDigests {
     private PinnedDigests() {}
 
-    /** What one cluster has: the plan label of its release, if there is one, and the images of each pod template. */
+    /** The data of one cluster: the plan label of its release, if any, and the images of each pod template. */
     private record Shown(String plan, List<List<String>> images) {
         static final Shown NOTHING = new Shown("", List.of());
     }
 
     /**
-     * Looks for a release under way that is this one.
+     * Looks for an in-progress release that matches the requested one. Digests are accepted only if they produce the
+     * plan hash in the labels. Never fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}.
      *
-     * @param asked with images by tag
-     * @return the same with the digests that these tags had when it began; empty if no cluster that answers has such a
-     *     release. Digests are accepted only if they lead to the plan hash in the labels. Never fails with a
-     *     {@link io.jenkins.plugins.greyrelease.kube.KubeException}
+     * @param asked the requested release, with images by tag
+     * @return the specification with the digests that the tags had when the release started; empty if no reachable
+     *     cluster has such a release
      */
     public static CompletableFuture<Optional<ReleaseSpec>> underWay(Fleet fleet, ReleaseSpec asked) {
         List<CompletableFuture<Shown>> shown = asked.clusters().stream()
@@ -58,7 +58,10 @@ public final class PinnedDigests {
                 .findFirst();
     }
 
-    /** The candidate with the same path and tag and with a digest; a cluster may pull it from another registry. */
+    /**
+     * Pins the image to the digest of the candidate with the same path and tag. The registry is ignored, because a
+     * cluster may pull from another one.
+     */
     private static String pinned(String image, List<String> candidates) {
         return ImageRef.parse(image)
                 .filter(tag -> tag.digest().isEmpty())
@@ -79,7 +82,7 @@ public final class PinnedDigests {
                 .thenCompose(stable -> stable.isEmpty()
                         ? CompletableFuture.completedFuture(Shown.NOTHING)
                         : show(cluster, asked, stable.get()))
-                // preflight asks this cluster again and reports the problem
+                // Preflight queries this cluster again and reports the problem.
                 .exceptionally(failure -> Shown.NOTHING);
     }
 

@@ -30,12 +30,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The releases of an app that are under way, read from the clusters.
+ * The in-progress releases of an app, read from the clusters.
  *
- * @param locked clusters whose workload carries a release, in the fleet's order
- * @param driven clusters in which the release has ended while it goes on elsewhere: commands reach the driving process
- *     there too
- * @param missed clusters with labels of a release that went on or ended without them
+ * @param locked clusters whose workload is locked by a release, in fleet order
+ * @param driven clusters in which the release has finished while it continues elsewhere; commands written there still
+ *     reach the owner
+ * @param missed clusters with the labels of a release that continued or ended without them
  * @param others clusters that have the app but no release of it
  * @param silent the errors of clusters that could not be read
  */
@@ -48,7 +48,7 @@ public record ReleasesUnderWay(
     /** The holder of the Lease: {@code <process>/<release>}. */
     private static final Pattern HOLDER = Pattern.compile(".+/([a-z][a-z0-9]{4})");
 
-    /** How long to wait for further clusters of a release that was found already. */
+    /** How long to wait for the remaining clusters once a release has been found. */
     private static final Duration SOON = Duration.ofSeconds(2);
 
     public ReleasesUnderWay {
@@ -60,14 +60,14 @@ public record ReleasesUnderWay(
     }
 
     /**
-     * A cluster that the release is under way in.
+     * A cluster in which the release is in progress.
      *
-     * @param member the cluster
-     * @param release the release's id
-     * @param goesBack whether its labels say that it rolls back
-     * @param paused why it is paused, in words, from its labels; empty: it is not
-     * @param request the specification, if the record has it and the plan label proves it
-     * @param ended whether it has ended here, so that only the Lease shows that it is still driven
+     * @param release the release ID
+     * @param goesBack whether the labels record a rollback
+     * @param paused the human-readable pause reason from the labels; empty if not paused
+     * @param request the specification, if the record has it and it matches the plan label
+     * @param ended whether the release has finished in this cluster, so that only the Lease shows that it still has an
+     *     owner
      */
     public record Locked(
             FleetMember member,
@@ -77,12 +77,15 @@ public record ReleasesUnderWay(
             Optional<ReleaseSpec> request,
             boolean ended) {}
 
-    /** The ids of the releases, each once. Releases in different clusters can run side by side. */
+    /** Returns the distinct release IDs. Releases in different clusters can run concurrently. */
     public List<String> releases() {
         return locked.stream().map(Locked::release).distinct().toList();
     }
 
-    /** The clusters of one release: all from its specification if the record has it, else those that it is in now. */
+    /**
+     * Returns the clusters of one release: all those in its specification if the record has it, and otherwise those
+     * that it has locked.
+     */
     public List<String> clusters(String release) {
         List<Locked> its =
                 locked.stream().filter(each -> each.release().equals(release)).toList();
@@ -93,7 +96,7 @@ public record ReleasesUnderWay(
                 .orElseGet(() -> its.stream().map(each -> each.member().name()).toList());
     }
 
-    /** Why the release is paused; empty: it is not. */
+    /** Returns why the release is paused, or an empty string if it is not. */
     public String paused() {
         return locked.stream()
                 .map(Locked::paused)
@@ -102,7 +105,7 @@ public record ReleasesUnderWay(
                 .orElse("");
     }
 
-    /** Whether the labels of any cluster say that the release rolls back. */
+    /** Whether the labels of any cluster record a rollback. */
     public boolean goesBack() {
         return locked.stream().anyMatch(Locked::goesBack);
     }
@@ -113,8 +116,8 @@ public record ReleasesUnderWay(
     }
 
     /**
-     * Reads all clusters of the fleet in which this namespace may have releases. Once a release is found, its other
-     * clusters are not waited for if they are slow: a command to roll back is urgent. Never fails with a KubeException.
+     * Reads all clusters of the fleet that allow releases in this namespace. Once a release is found, its slow clusters
+     * are not awaited, because a rollback command is urgent. Never fails with a KubeException.
      */
     public static CompletableFuture<ReleasesUnderWay> find(
             Fleet fleet, String namespace, String app, Scheduler scheduler) {
@@ -146,10 +149,10 @@ public record ReleasesUnderWay(
     }
 
     /**
-     * The answer of a cluster.
+     * The data read from one cluster.
      *
-     * @param record of the app, if there is one
-     * @param holder the holder of the app's Lease; empty: none
+     * @param record the app's record, if any
+     * @param holder the holder of the app's Lease; empty if there is none
      */
     private record Answer(
             FleetMember member,
@@ -166,7 +169,10 @@ public record ReleasesUnderWay(
             return !label(ReleaseLabels.RELEASE).isEmpty();
         }
 
-        /** The release that has locked the app, or that has ended here and is still driven; empty: none. */
+        /**
+         * Returns the release that has locked the app, or that has finished in this cluster and still has an owner.
+         * Returns an empty string if there is none.
+         */
         String release() {
             Matcher matcher = HOLDER.matcher(holder);
             if (isLocked()) {

@@ -34,17 +34,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Gives a command to a release that another process drives: writes a {@link CommandLabel} on one of its stable
- * workloads and watches the result. The driving process removes the label again. If the Lease does not change for its
- * whole duration, no process drives the release; then the label stays, and the next process, for example this one,
- * carries the command out.
+ * Sends a command to a release that another process owns, by writing a {@link CommandLabel} on one of its stable
+ * workloads and watching the result. The owner removes the label. If the Lease stays unchanged for its whole duration,
+ * the release has no owner. The label then stays, and the next owner, possibly this process, executes the command.
  *
- * <p>Threads: {@link #ask} may be called on any thread; everything else happens on an executor of its own.
+ * <p>{@link #ask} may be called on any thread; everything else runs on a dedicated executor.
  */
 public final class RemoteCommand {
     /**
-     * How long to wait for the driving process. It sees each change of the workload, but may have to read live or to
-     * wait for its own write first.
+     * How long to wait for the owner. It sees each change of the workload, but may first have to finish a live read or
+     * a write.
      */
     private static final Duration PATIENCE = Duration.ofSeconds(75);
 
@@ -73,9 +72,7 @@ public final class RemoteCommand {
     private boolean takesBack;
     private volatile boolean over;
 
-    /**
-     * @param in a cluster that the release is under way in
-     */
+    /** @param in a cluster in which the release is in progress */
     public RemoteCommand(
             ReleasesUnderWay.Locked in, String namespace, String app, Wish wish, Scheduler scheduler, Ids ids) {
         this.cluster = in.member().cluster();
@@ -96,56 +93,55 @@ public final class RemoteCommand {
     }
 
     /**
-     * The command.
+     * The command to send.
      *
-     * @param by who gives it
-     * @param without clusters that the release shall go on without
+     * @param by the user who issues it
+     * @param without clusters to exclude from the release
      */
     public record Wish(Command command, String by, List<String> without) {}
 
-    /** The answer. */
+    /** The outcome of sending a command. */
     public sealed interface Answer {
         /**
-         * The driving process has carried the command out, or refused it.
+         * The owner has executed or rejected the command.
          *
-         * @param holder the driving process
-         * @param answer as the record has it; empty: it could not be read
+         * @param holder the owning process
+         * @param answer the response in the record; empty if it could not be read
          */
         record Heard(String holder, Optional<CommandAnswer> answer) implements Answer {
-            /** The answer for people. */
+            /** Returns the human-readable response. */
             public Optional<String> words() {
                 return answer.map(CommandAnswer::words);
             }
 
-            /** Whether the command was refused. */
             public boolean refused() {
                 return answer.filter(each -> !each.done()).isPresent();
             }
         }
 
-        /** No process drives the release. The label stays for the next one. */
+        /** No process owns the release. The label stays for the next owner. */
         record Undriven() implements Answer {}
 
-        /** A process drives the release but did not react; the label was removed again. */
+        /** The owner did not react, so the label was removed. */
         record Unheard(String holder) implements Answer {}
 
-        /** The release has ended meanwhile. */
+        /** The release ended before the command was handled. */
         record Ended() implements Answer {}
     }
 
-    /** As {@link #ask(ProcessProof)}, where only the Lease tells whether a process drives the release. */
+    /** Like {@link #ask(ProcessProof)}, but uses only the Lease to determine whether the release has an owner. */
     public CompletableFuture<Answer> ask() {
         return ask(ProcessProof.NONE);
     }
 
     /**
-     * Gives the command. Call it once. Fails with a {@link KubeException} if the cluster refuses the write.
+     * Sends the command. Call only once. Fails with a {@link KubeException} if the cluster rejects the write.
      *
-     * @param ends tells whether the process that drove the release has ended
+     * @param ends determines whether the owning process has ended
      */
     public CompletableFuture<Answer> ask(ProcessProof ends) {
         proof = ends;
-        // the record must be written first: the driving process reads it when a command leaves clusters out
+        // Write the record first, because the owner reads it when a command excludes clusters.
         CompletableFuture<Void> noted = without.isEmpty()
                 ? CompletableFuture.completedFuture(null)
                 : new ClusterExclusion(cluster, namespace, app, scheduler).note(without);
@@ -201,12 +197,11 @@ public final class RemoteCommand {
 
     private void news() {
         serial.execute(() -> {
-            // while this process removes the label itself, the result of that write says whether the other one was
-            // first
+            // While this process removes the label itself, the result of that write shows whether the owner was first.
             if (over || !written || takesBack || !workloads.synced()) {
                 return;
             }
-            // a cluster in which the release ends loses all its labels, this one too
+            // When the release ends in a cluster, all its labels are removed, including this one.
             boolean stands = workloads
                     .get(app)
                     .filter(stable -> order.label().equals(Workloads.label(stable, ReleaseLabels.ASKED)))
@@ -218,8 +213,8 @@ public final class RemoteCommand {
     }
 
     /**
-     * Looks for the answer in the record: if a webhook blocks writes to the workload, the driving process cannot
-     * remove the label but may still answer there.
+     * Polls the record for the response. If a webhook blocks writes to the workload, the owner cannot remove the label
+     * but may still respond in the record.
      */
     private void said() {
         if (over) {
@@ -227,7 +222,7 @@ public final class RemoteCommand {
         }
         record().whenComplete((words, failure) -> serial.execute(() -> {
             if (failure == null && words.isPresent() && !holder.isEmpty()) {
-                // if the release has ended, no process is left to remove the label
+                // If the release has ended, no process is left to remove the label.
                 (ended ? erase().exceptionally(hidden -> false) : CompletableFuture.completedFuture(true))
                         .thenRun(() -> serial.execute(() -> end(new Answer.Heard(holder, words))));
             } else {
@@ -236,13 +231,13 @@ public final class RemoteCommand {
         }));
     }
 
-    /** The answer in the record; empty if there is none yet. */
+    /** Reads the response from the record; empty if there is none yet. */
     private CompletableFuture<Optional<CommandAnswer>> record() {
         return ReleaseRecord.events(cluster, namespace, app)
                 .thenApply(lines -> RecordLines.answer(lines, order.label()));
     }
 
-    /** Finds out whether a process drives the release: not if the Lease does not change for its whole duration. */
+    /** Checks whether the release has an owner. It has none if the Lease stays unchanged for its whole duration. */
     private void lease(String unchanged) {
         KubeCalls.find(cluster, Kind.LEASE, namespace, ReleaseLabels.own(app))
                 .whenComplete((lease, failure) -> serial.execute(() -> {
@@ -259,7 +254,7 @@ public final class RemoteCommand {
                     boolean dead = lease.filter(each -> LeaseKeeper.isLeftBehind(each, proof))
                             .isPresent();
                     if (dead || version.equals(unchanged)) {
-                        // its holder died, the Lease did not change for its whole duration, or there is none
+                        // The holder has died, the Lease was unchanged for its whole duration, or there is no Lease.
                         end(new Answer.Undriven());
                     } else if (!over) {
                         Duration duration = lease.map(LeaseKeeper::durationOf).orElse(AGAIN);
@@ -268,13 +263,13 @@ public final class RemoteCommand {
                 }));
     }
 
-    /** Removes the label, unless the driving process was first. */
+    /** Removes the label, unless the owner has already done so. */
     private void takeBack() {
         if (over) {
             return;
         }
         takesBack = true;
-        // once it is known that no process drives the release, the label stays for the next one
+        // If the release turns out to have no owner, the label stays for the next one.
         retry.call(() -> over ? CompletableFuture.completedFuture(false) : erase())
                 .whenComplete((erased, failure) -> serial.execute(() -> {
                     if (over) {
@@ -295,7 +290,7 @@ public final class RemoteCommand {
                 }));
     }
 
-    /** Removes the label if it is ours, and returns whether it was. */
+    /** Removes the label if it belongs to this command, and returns whether it did. */
     private CompletableFuture<Boolean> erase() {
         return cluster.get(kind, namespace, app).thenCompose(stable -> {
             if (!order.label().equals(Workloads.label(stable, ReleaseLabels.ASKED))) {
@@ -314,7 +309,7 @@ public final class RemoteCommand {
         return erase().thenApply(done -> null);
     }
 
-    /** Reads the answer from the record, which is written soon after the label is removed. */
+    /** Reads the response from the record, which is written soon after the label is removed. */
     private void heard() {
         if (!over) {
             over = true;

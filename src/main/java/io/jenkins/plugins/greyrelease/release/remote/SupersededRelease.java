@@ -50,11 +50,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the release of an app that a newer one supersedes. Its id, clusters, both templates and its way of keeping
- * capacity come from its own labels and history. All clusters of the fleet are read, since it may be in others than the
- * newer release names. Releases that share no cluster with the newer one are left alone.
+ * Finds the release of an app that a newer release supersedes. Its ID, clusters, templates and capacity mode come from
+ * its own labels and history. All clusters of the fleet are read, because it may cover clusters that the newer release
+ * does not. Releases that share no cluster with the newer one are ignored.
  *
- * <p>The newer release says how many pods may be missing or extra during the rollback.
+ * <p>The newer release determines how many pods may be missing or extra during the rollback.
  */
 public final class SupersededRelease {
     private final ProcessContext engine;
@@ -72,9 +72,10 @@ public final class SupersededRelease {
     }
 
     /**
-     * Asks the process that drives the release to roll it back: as long as that process lives, no other one can.
+     * Requests a rollback from the release's owner, because no other process can roll back while the owner is alive.
      *
-     * @return why it does not roll back; empty: it does, or no process drives it. May fail with a {@link KubeException}
+     * @return why the release is not rolling back; empty if it is, or if it has no owner. May fail with a
+     *     {@link KubeException}
      */
     public CompletableFuture<Optional<String>> askBack(String release) {
         return ReleasesUnderWay.find(engine.fleet(), newer.namespace(), newer.app(), engine.scheduler())
@@ -100,7 +101,7 @@ public final class SupersededRelease {
                 : Optional.empty();
     }
 
-    /** One cluster's answer; neither: it does not have the app. */
+    /** The data read from one cluster. If both optionals are empty, the cluster does not have the app. */
     private record Answer(FleetMember member, Optional<HasMetadata> stable, Optional<KubeException> failure) {
 
         Message problem() {
@@ -112,7 +113,10 @@ public final class SupersededRelease {
         }
     }
 
-    /** The release, ready to roll back; empty if none is under way any more. Never fails with a KubeException. */
+    /**
+     * Returns the release, ready to roll back, or empty if none is in progress any more. Never fails with a
+     * KubeException.
+     */
     public CompletableFuture<Optional<ReleaseStart.Result>> find() {
         List<CompletableFuture<Answer>> asked = new ArrayList<>();
         for (String name : there ? newer.clusters() : engine.fleet().names()) {
@@ -199,8 +203,8 @@ public final class SupersededRelease {
     }
 
     /**
-     * Clusters that may have the release and do not answer. If no record says which clusters it is in, that can be any
-     * of the fleet, except those that were left out.
+     * Returns the unreachable clusters that may be part of the release. If no record lists its clusters, that is any
+     * cluster of the fleet that was not excluded.
      */
     private List<RolloutContext> silent(
             String release, List<Answer> answers, List<ExcludedCluster> out, List<ConfigMap> records) {
@@ -224,7 +228,7 @@ public final class SupersededRelease {
                 .toList());
     }
 
-    /** Whether this workload has the images that the release brings, from whatever registry. */
+    /** Whether this workload has the release's new images, from any registry. */
     private static boolean runs(HasMetadata stable, List<RolloutContext> held) {
         return held.stream()
                 .flatMap(place -> place.fresh().stream())
@@ -238,8 +242,8 @@ public final class SupersededRelease {
     }
 
     /**
-     * A cluster that runs the release's new version: the release has ended there if the record says so, otherwise
-     * somebody else deployed that version.
+     * Handles a cluster that runs the release's new version. The release has finished there if the record mentions it;
+     * otherwise another client deployed that version.
      */
     private CompletableFuture<Optional<RolloutContext>> ended(Answer answer, String release) {
         return ReleaseRecord.mentions(answer.member().cluster(), newer, release)
@@ -301,7 +305,7 @@ public final class SupersededRelease {
         return asked(clusters, "unknown: its canary was not made yet");
     }
 
-    /** A specification for the older release with what its rollback needs. */
+    /** Builds a specification for the older release with the fields that its rollback needs. */
     private ReleaseSpec asked(List<String> clusters, String image) {
         return new ReleaseSpec(
                 newer.app(),

@@ -1,2 +1,2 @@
-/** Releases that another process drives: found in the clusters, and given commands by labels. */
+/** Finds releases that another process owns, and sends them commands through labels. */
 package io.jenkins.plugins.greyrelease.release.remote;

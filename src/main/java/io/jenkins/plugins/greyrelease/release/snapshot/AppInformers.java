@@ -34,9 +34,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
 /**
- * Reads the app's objects in one cluster: from shared informer caches or, on demand, live from the API server.
+ * Reads the app's objects in one cluster, from shared informer caches or, on demand, live from the API server.
  *
- * <p>Threads: the listener is called on any thread; everything else belongs to the release's own executor.
+ * <p>The listener is called on any thread; everything else is confined to the release's executor.
  */
 public final class AppInformers implements AutoCloseable {
     static final String SERVICE_NAME = "kubernetes.io/service-name";
@@ -47,7 +47,7 @@ public final class AppInformers implements AutoCloseable {
     private final LabelSelector selector;
     private final Runnable news;
     private final Set<String> heard = new TreeSet<>();
-    /** All labels that the app's selector names; the caches index pods and revisions by them. */
+    /** The cache index keys for the labels in the app's selector, used to find pods and revisions. */
     private final List<String> selected;
 
     private final List<String> selectedParked;
@@ -61,16 +61,16 @@ public final class AppInformers implements AutoCloseable {
     private final Reflector<EndpointSlice> slices;
     private final Reflector<HorizontalPodAutoscaler> hpas;
     private final Reflector<GenericKubernetesResource> scaledObjects;
-    /** Opened when the release sets weights, or has found that the process before it did. */
+    /** Opened when the release sets weights, or finds that the previous process did. */
     private final RouteInformers routes;
 
     private final PolicyInformers policies;
 
-    /** What all apps of a process share. */
+    /** The dependencies shared by all apps of a process. */
     public record Shared(WorkloadModel model, Informers informers, TrafficBackends traffic) {}
 
     /**
-     * @param selector of the workload
+     * @param selector the workload's selector
      * @param news called when an object of the app has changed
      */
     public AppInformers(Shared shared, Cluster cluster, RolloutTerms terms, LabelSelector selector, Runnable news) {
@@ -130,9 +130,9 @@ public final class AppInformers implements AutoCloseable {
     }
 
     /**
-     * Begins to fill the caches of a namespace, so that they are there when the first app is looked at.
+     * Starts filling the caches of a namespace, so that they are ready when the first app is read.
      *
-     * @return gives them back
+     * @return an action that releases the caches
      */
     public static Runnable ahead(WorkloadModel model, Cluster cluster, Informers informers, String namespace) {
         kinds(model).forEach(kind -> informers.acquire(cluster, kind, namespace));
@@ -141,7 +141,7 @@ public final class AppInformers implements AutoCloseable {
 
     /** Whether all caches have been filled. */
     public boolean synced() {
-        // a process that was not asked for traffic still has to restore the routes that an earlier one divided
+        // A process without traffic options must still restore the routes that an earlier process split.
         for (Service generated : services.find(List.of(ObjectKeys.label(ReleaseLabels.RELEASE, terms.release())))) {
             openTraffic(VersionServices.routes(generated));
         }
@@ -156,7 +156,7 @@ public final class AppInformers implements AutoCloseable {
         return true;
     }
 
-    /** Monotonic time since when a cache has no connection; empty if all have one. */
+    /** Returns the monotonic time since which a cache has been disconnected, or empty if all are connected. */
     public Optional<Duration> unreachableSince() {
         List<Reflector<?>> lost = unreachable();
         return lost.isEmpty()
@@ -164,7 +164,7 @@ public final class AppInformers implements AutoCloseable {
                 : lost.stream().flatMap(r -> r.unreachableSince().stream()).min(Duration::compareTo);
     }
 
-    /** Why a cache has no connection. */
+    /** Returns why a cache is disconnected. */
     public Optional<KubeException> problem() {
         List<Reflector<?>> lost = unreachable();
         return lost.isEmpty()
@@ -178,7 +178,7 @@ public final class AppInformers implements AutoCloseable {
         return lost;
     }
 
-    /** Puts the result of our own write into the cache, without waiting for the watch. */
+    /** Puts the result of this process's write into the cache, without waiting for the watch. */
     public void written(HasMetadata object) {
         if (model.kind().type().isInstance(object)) {
             workloads.written(object);
@@ -246,7 +246,10 @@ public final class AppInformers implements AutoCloseable {
         return new LiveAppReader(model, cluster, terms, selector).read(cached());
     }
 
-    /** A selector for the pods of one version, for {@code kubectl -l}; it matches none where there are none. */
+    /**
+     * Returns a selector for the pods of one version, for {@code kubectl -l}. It matches nothing if there are no such
+     * pods.
+     */
     public String selector(Track track) {
         return selector(model, selector, model.hash(cached(), terms, track));
     }
@@ -256,7 +259,7 @@ public final class AppInformers implements AutoCloseable {
         return PreviewAddress.of(cached().routes(terms, Map.of()), terms.app());
     }
 
-    /** A selector for the app's pods of one revision; it matches none if the hash is empty. */
+    /** Returns a selector for the app's pods of one revision. It matches nothing if the hash is empty. */
     public static String selector(WorkloadModel model, LabelSelector selector, String hash) {
         StringBuilder text = new StringBuilder();
         Optional.ofNullable(selector.getMatchLabels())
@@ -315,7 +318,7 @@ public final class AppInformers implements AutoCloseable {
         return List.copyOf(byName.values());
     }
 
-    /** Whether the selector names no label: then the template's labels find candidates, any of them. */
+    /** Whether the selector has no {@code matchLabels}. Candidates are then found by any of the template's labels. */
     private boolean expressionsOnly() {
         return selected.isEmpty();
     }

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Objects as they were read; some may belong to other apps. */
+/** The objects read for an app, before filtering. Some may belong to other apps. */
 public record AppObjects(
         Optional<? extends HasMetadata> stable,
         Optional<? extends HasMetadata> canary,
@@ -69,7 +69,7 @@ public record AppObjects(
                 frame.answered());
     }
 
-    /** How requests reach the app; nothing for a release that neither sets routes nor has generated a Service. */
+    /** Returns the app's routing. Empty for a release that neither sets routes nor has generated a Service. */
     AppRoutes routes(RolloutTerms terms, Map<String, List<String>> heard) {
         if (!terms.traffic().setsRoutes()
                 && services.stream().noneMatch(each -> VersionServices.isReleases(each, terms.release()))) {
@@ -159,8 +159,9 @@ public record AppObjects(
     }
 
     /**
-     * The endpoints of a Service lag behind its creation and behind a change of its selector. That must not make pods
-     * count as not serving, or a release would undo its own switch. The generated Services of a pinned one show them.
+     * The endpoints of a Service lag behind its creation and behind a selector change. That lag must not make pods
+     * count as not serving, or a release would undo its own switch. For a pinned Service, its generated Services are
+     * used instead.
      */
     private boolean showsServingPods(Service service) {
         String name = service.getMetadata().getName();
@@ -191,7 +192,7 @@ public record AppObjects(
                 Boolean isReady = endpoint.getConditions() == null
                         ? null
                         : endpoint.getConditions().getReady();
-                // An absent condition means ready, says the API.
+                // The API defines an absent condition as ready.
                 if (endpoint.getTargetRef() != null && !Boolean.FALSE.equals(isReady)) {
                     ready.computeIfAbsent(service, s -> new HashSet<>())
                             .add(endpoint.getTargetRef().getName());
@@ -202,8 +203,8 @@ public record AppObjects(
     }
 
     /**
-     * Whether Kubernetes makes endpoints of the pods that the Service selects: not where it selects none, and not where
-     * it only gives another name, as upstream's endpointslice_controller.go has it.
+     * Whether Kubernetes creates endpoints for the Service's pods. It does not for a Service without a selector or of
+     * type ExternalName (see upstream's endpointslice_controller.go).
      */
     public static boolean reachesPods(Service service) {
         Map<String, String> selector = service.getSpec().getSelector();

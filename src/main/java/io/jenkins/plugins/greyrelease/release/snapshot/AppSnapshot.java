@@ -12,23 +12,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The state of an app in one cluster at one moment: with goal and specification, the whole input of a decision.
+ * The state of an app in one cluster at one moment. Together with the goal and the specification, it is the complete
+ * input of a decision.
  *
  * @param stable the app's own workload
- * @param canary the release's second workload, if it has one
- * @param revisions objects of {@link WorkloadModel#revisionKind}: all of the namespace that match the app's selector,
- *     carry a parked mark, or are owned by one of the two
- * @param pods all that match the app's selector
- * @param serving names of the pods that a Service's endpoints report ready; empty Optional if no Service selects them
+ * @param canary the release's canary workload, if any
+ * @param revisions the objects of {@link WorkloadModel#revisionKind} in the namespace that match the app's selector,
+ *     are parked, or are owned by stable or canary
+ * @param pods the pods that match the app's selector
+ * @param serving names of the pods that a Service's endpoints report as ready; an empty Optional if no Service selects
+ *     them
  * @param autoscalers HPAs that target the app
- * @param scaledObjects KEDA's that target the app
- * @param routes the routes of the namespace, where the release sets weights
- * @param refused objects, as {@code replicaset/cart-x7f2-5d8f}, whose last write by this process the API server
- *     answered with FORBIDDEN or INVALID; where the next decision is the same write again, there is no other way
- * @param now monotonic time of the reading
+ * @param scaledObjects KEDA ScaledObjects that target the app
+ * @param routes the routes of the namespace, if the release sets weights
+ * @param refused objects such as {@code replicaset/cart-x7f2-5d8f} whose last write by this process was rejected with
+ *     FORBIDDEN or INVALID; a decision repeats such a write only if there is no alternative
+ * @param now monotonic time of the read
  * @param progressedAt monotonic time of the last progress in the current slice (pods or writes), for the deadline
- * @param live whether all of it was read from the API server just now rather than from caches
- * @param answered the value of {@code ReleaseLabels.ASKED} that this process has carried out or refused last; empty:
+ * @param live whether everything was just read from the API server rather than from caches
+ * @param answered the last value of {@code ReleaseLabels.ASKED} that this process has executed or rejected; empty if
  *     none
  */
 public record AppSnapshot(
@@ -53,7 +55,7 @@ public record AppSnapshot(
         refused = Set.copyOf(refused);
     }
 
-    /** The same snapshot with the time of the last progress, and with routes that have the times of their changes. */
+    /** Returns a copy with the time of the last progress, and with routes that carry the times of their changes. */
     public AppSnapshot timed(Duration at, AppRoutes timedRoutes) {
         return new AppSnapshot(
                 stable,

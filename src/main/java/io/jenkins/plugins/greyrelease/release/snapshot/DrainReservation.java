@@ -14,35 +14,37 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Pods of an app that the drain of a node is about to evict, in labels on the app's Deployments: releases and drains
- * share one budget.
+ * The number of an app's pods that a node drain is about to evict, stored in labels on the app's Deployments so that
+ * releases and drains share one disruption budget.
  *
- * <p>A release lowers capacity by writing a Deployment under the resourceVersion of a live read; an eviction has no
- * such guard. So a drain first writes its reservation to every Deployment of the app, stable and canary, each under the
- * resourceVersion it read. Whichever of the two writes comes first changes the resourceVersion, and the other is
- * decided again: the release counts reserved pods as gone, the drain counts what the release leaves. After its last
- * reservation the drain reads once more before it evicts. It removes the reservations when the ReplicaSets have created
- * new pods, since until then their controller may not have seen that pods are gone.
+ * <p>A release lowers capacity by writing a Deployment with the resourceVersion of a live read, but an eviction has no
+ * such precondition. A drain therefore first writes its reservation to both the stable and the canary Deployment, each
+ * with the resourceVersion that it read. The first writer changes the resourceVersion, and the other has to decide
+ * again: the release counts reserved pods as gone, and the drain counts the pods that the release leaves. After its
+ * last reservation, the drain reads once more before it evicts. It removes the reservations when the ReplicaSets have
+ * created replacement pods, because until then their controller may not have seen the evictions.
  *
- * <p>Worked example: 10 wanted, maxUnavailable 0, stable 10 and canary 1, all available: one pod is to spare. The
- * release would scale stable to 9, the drain evict one pod; both together would leave 9. If the drain's reservation of
- * 1 comes first, the release's write gets CONFLICT; it reads again and must keep 10 + 1, so stable stays at 10. If the
- * release comes first, the reservation gets CONFLICT, the drain finds 9 + 1 − 10 = 0 to spare, and waits.
+ * <p>Example: with 10 desired pods, maxUnavailable 0, stable at 10 and canary at 1, all available, one pod is spare.
+ * The release wants to scale stable to 9 and the drain to evict one pod, which together would leave 9. If the drain
+ * reserves first, the release's write gets CONFLICT. The release reads again and must keep 10 + 1 pods, so stable stays
+ * at 10. If the release writes first, the reservation gets CONFLICT. The drain then finds 9 + 1 − 10 = 0 spare pods and
+ * waits.
  *
- * <p>A drain that died leaves its reservation. A release removes one that did not change for {@link #STALE}. A living
- * drain evicts only within {@link #FRESH} after it has read its reservation, so it never evicts without one.
+ * <p>A drain that dies leaves its reservation behind. A release removes a reservation that has been unchanged for
+ * {@link #STALE}. A live drain evicts only within {@link #FRESH} of reading its reservation, so it never evicts without
+ * one.
  *
- * @param pods how many, 1 or more
+ * @param pods the number of reserved pods, at least 1
  * @param by the maintenance that reserved them
  */
 public record DrainReservation(int pods, String by) {
-    /** A reservation that did not change for this long, on a monotonic clock, belongs to a dead drain. */
+    /** A reservation that has been unchanged for this long, on a monotonic clock, belongs to a dead drain. */
     public static final Duration STALE = Duration.ofMinutes(10);
 
     /** For how long a drain may evict after it has read its reservation. */
     public static final Duration FRESH = Duration.ofSeconds(60);
 
-    /** The reservation on a workload; empty if there is none, or it is not a number. */
+    /** Returns the reservation on a workload, or empty if the label is missing or not a number. */
     public static Optional<DrainReservation> on(HasMetadata workload) {
         int pods = Workloads.number(workload, ReleaseLabels.DRAINED, 0);
         return pods > 0
@@ -80,7 +82,7 @@ public record DrainReservation(int pods, String by) {
                         + view.terms().app() + ": it has not moved for " + Durations.brief(STALE)));
     }
 
-    /** What a wait says about a reservation; empty if there is none. */
+    /** Returns the suffix of a wait message that describes a reservation, or an empty string if there is none. */
     public static String words(RolloutView view) {
         return view.claimed() == 0
                 ? ""

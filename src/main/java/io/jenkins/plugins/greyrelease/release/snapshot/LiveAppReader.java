@@ -35,13 +35,13 @@ import java.util.stream.Stream;
 /**
  * Reads one app's objects live from the API server. The cost depends on the size of the app, not of its namespace.
  *
- * <p>Pods and revisions are listed by the app's selector. The selector does not find revisions that are parked or
- * owned without matching: those that the caches know are listed by their template hashes, however many there are. What
- * is missing then is read by name, also those that own a listed pod. So a revision is missed only if it carries none
- * of the app's labels, owns no pod of the app's, and is not in the caches.
+ * <p>Pods and revisions are listed by the app's selector. That misses revisions that are parked, or owned but not
+ * matching, so the cached ones are listed by template hash in one request. Any that are still missing are read by name,
+ * including the owners of listed pods. A revision is therefore missed only if it has none of the app's labels, owns
+ * none of the app's pods, and is not cached.
  *
- * <p>No selector finds the Services and autoscalers of an app. The caches say which there are, and each of them is read
- * live. A new one counts from the moment when the caches have it.
+ * <p>No selector finds the Services and autoscalers of an app, so their names come from the caches and each is read
+ * live. A new one is seen only once it is cached.
  */
 final class LiveAppReader {
     private final WorkloadModel model;
@@ -49,7 +49,7 @@ final class LiveAppReader {
     private final RolloutTerms terms;
     private final LabelSelector selector;
 
-    /** @param selector of the workload */
+    /** @param selector the workload's selector */
     LiveAppReader(WorkloadModel model, Cluster cluster, RolloutTerms terms, LabelSelector selector) {
         this.model = model;
         this.cluster = cluster;
@@ -57,7 +57,11 @@ final class LiveAppReader {
         this.selector = selector;
     }
 
-    /** Reads; {@code known} is what the caches show. Fails with a {@code KubeException}. */
+    /**
+     * Reads the objects. Fails with a {@code KubeException}.
+     *
+     * @param known the cached objects
+     */
     CompletableFuture<AppObjects> read(AppObjects known) {
         var stable = find(model.kind(), terms.app());
         var canary = find(model.kind(), terms.canaryName());
@@ -82,7 +86,7 @@ final class LiveAppReader {
                                 traffic.join())));
     }
 
-    /** The revisions that the selector finds, and those that the caches know beside them. */
+    /** Lists the revisions that match the selector, and the other cached revisions of the app. */
     private CompletableFuture<List<HasMetadata>> revisions(AppObjects known) {
         CompletableFuture<List<HasMetadata>> selected = list(model.revisionKind(), selector);
         List<String> hashes = known.concerned(selector).stream()
@@ -98,7 +102,7 @@ final class LiveAppReader {
                         list(model.revisionKind(), anyOf(model.revisionLabel(), hashes)), LiveAppReader::eachOnce);
     }
 
-    /** A revision whose labels change between two lists may be in both. */
+    /** Removes duplicates. A revision whose labels change between two list calls may appear in both. */
     private static List<HasMetadata> eachOnce(List<HasMetadata> some, List<HasMetadata> more) {
         Set<String> there = names(some);
         return joined(
@@ -109,7 +113,7 @@ final class LiveAppReader {
                         .toList());
     }
 
-    /** The revisions that no list has found. */
+    /** Reads by name the revisions that the list calls did not return. */
     private CompletableFuture<List<HasMetadata>> unselected(List<HasMetadata> found, List<Pod> pods, AppObjects known) {
         Set<String> names = new TreeSet<>(names(known.concerned(selector)));
         for (Pod pod : pods) {

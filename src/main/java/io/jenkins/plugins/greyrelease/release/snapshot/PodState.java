@@ -15,39 +15,39 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a pod's status says. */
+/** Interprets a pod's status. */
 public final class PodState {
     private PodState() {}
 
-    /** Whether the pod has neither ended nor is being deleted. */
+    /** Whether the pod has not terminated and is not being deleted. */
     public static boolean active(Pod pod) {
         return pod.getMetadata().getDeletionTimestamp() == null && !ended(pod);
     }
 
-    /** Whether its containers have ended for good. */
+    /** Whether the pod is in a terminal phase. */
     public static boolean ended(Pod pod) {
         String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
         return "Succeeded".equals(phase) || "Failed".equals(phase);
     }
 
-    /** Whether the pod says that it is ready. */
+    /** Whether the pod's Ready condition is true. */
     public static boolean ready(Pod pod) {
         return condition(pod, "Ready").filter(c -> "True".equals(c.getStatus())).isPresent();
     }
 
-    /** Whether one of its containers runs now, ready or not. */
+    /** Whether any container is running, ready or not. */
     public static boolean runs(Pod pod) {
         return containers(pod)
                 .anyMatch(c -> c.getState() != null && c.getState().getRunning() != null);
     }
 
-    /** When it was created, by the cluster's clock; empty if unknown. */
+    /** Returns the creation timestamp by the cluster's clock, or an empty string if unknown. */
     public static String created(Pod pod) {
         String at = pod.getMetadata().getCreationTimestamp();
         return at == null ? "" : at;
     }
 
-    /** Restarts of all its containers together. */
+    /** Returns the total restart count of all containers. */
     public static int restarts(Pod pod) {
         return containers(pod)
                 .mapToInt(c -> c.getRestartCount() == null ? 0 : c.getRestartCount())
@@ -55,8 +55,8 @@ public final class PodState {
     }
 
     /**
-     * Restarts that count as failures of the pod's version. Not those of init containers and sidecars, which may belong
-     * to somebody else, and not those after an in-place change of resources.
+     * Returns the restarts that count as failures of the pod's version. Excludes init containers and sidecars, which
+     * may belong to another team, and restarts after an in-place resize.
      */
     public static int failures(Pod pod) {
         Long generation = pod.getMetadata().getGeneration();
@@ -79,8 +79,8 @@ public final class PodState {
     }
 
     /**
-     * Whether the pod was ready while its present containers ran and is not any more. A pod that never was ready lost
-     * its readiness when it was made, before its containers started; on a node that is gone it is not the pod's fault.
+     * Whether the pod became unready after its current containers started. For a pod that was never ready, the
+     * transition time is its creation, before the containers started. Disruptions such as a lost node do not count.
      */
     public static boolean turnedUnready(Pod pod) {
         Optional<PodCondition> ready = condition(pod, "Ready").filter(c -> "False".equals(c.getStatus()));
@@ -92,7 +92,7 @@ public final class PodState {
         return lost.isPresent() && started.isPresent() && lost.get().isAfter(started.get());
     }
 
-    /** When the newest of the containers that run was started. */
+    /** Returns the start time of the newest running container. */
     private static Optional<Instant> started(Pod pod) {
         return containers(pod)
                 .map(c -> c.getState() == null ? null : c.getState().getRunning())
@@ -102,7 +102,7 @@ public final class PodState {
                 .max(Instant::compareTo);
     }
 
-    /** Whether it was never ready, and its probes have not yet failed as often as they may. */
+    /** Whether the pod has never been ready and is still within the time that its probes allow. */
     static boolean mayStillStart(Pod pod, Instant now) {
         long seconds = pod.getSpec().getContainers().stream()
                 .mapToLong(each -> seconds(each.getStartupProbe()) + seconds(each.getReadinessProbe()))
@@ -133,7 +133,6 @@ public final class PodState {
                         .isPresent();
     }
 
-    /** A condition of the pod by its type. */
     public static Optional<PodCondition> condition(Pod pod, String type) {
         List<PodCondition> conditions =
                 pod.getStatus() == null ? List.of() : pod.getStatus().getConditions();
@@ -158,7 +157,7 @@ public final class PodState {
         try {
             return text == null ? Optional.empty() : Optional.of(ApiTimes.parse(text));
         } catch (DateTimeParseException e) {
-            // A time that cannot be read proves nothing about the pod.
+            // An unparsable timestamp proves nothing about the pod.
             return Optional.empty();
         }
     }

@@ -9,19 +9,21 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Why a pod is not ready, as its status says it. */
+/** Derives from a pod's status why it is not ready. */
 public final class PodTrouble {
     private static final String STARTING = "still starting";
 
     private PodTrouble() {}
 
-    /** The same, but for a pod that is only starting: its probes have had the time that they are given. */
+    /**
+     * Like {@link #of}, but returns empty for a pod that is still starting and within the time that its probes allow.
+     */
     public static Optional<String> failing(Pod pod, Instant now) {
         return obvious(pod)
                 .or(() -> probing(pod).filter(why -> PodState.runs(pod) && !PodState.mayStillStart(pod, now)));
     }
 
-    /** A pod's own reason for not being ready. */
+    /** Returns the reason why the pod is not ready. */
     public static Optional<String> of(Pod pod) {
         return obvious(pod).or(() -> probing(pod));
     }
@@ -79,7 +81,7 @@ public final class PodTrouble {
                         : creating);
     }
 
-    /** Whether one of its containers waits for this reason. */
+    /** Whether a container of the pod is in the Waiting state with this reason. */
     public static boolean waits(Pod pod, String reason) {
         return PodState.containers(pod)
                 .anyMatch(c -> c.getState() != null

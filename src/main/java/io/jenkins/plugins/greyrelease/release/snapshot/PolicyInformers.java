@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The caches of the policies of a namespace. Only kinds that the cluster serves and the account may manage are watched:
- * a watch holds a thread, and one that is forbidden would make the cluster count as unreachable.
+ * The informer caches for the policies of a namespace. Watches only kinds that the cluster serves and the account may
+ * manage, because each watch holds a thread and a forbidden watch would make the cluster count as unreachable.
  *
  * <p>Thread-safe.
  */
@@ -113,7 +113,7 @@ final class PolicyInformers {
                 .toList();
     }
 
-    /** Puts the result of our own write into the cache of its kind, if there is one. */
+    /** Puts the result of this process's write into the cache of its kind, if there is one. */
     synchronized void written(GenericKubernetesResource object) {
         caches.stream()
                 .filter(cache -> cache.kind().kind().equals(object.getKind())

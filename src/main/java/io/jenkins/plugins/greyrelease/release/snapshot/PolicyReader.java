@@ -26,7 +26,7 @@ public final class PolicyReader {
     /**
      * One kind of policy that the cluster serves.
      *
-     * @param kind the newest version that it serves
+     * @param kind the newest served version
      * @param isPermitted whether the account has all permissions that a release needs for this kind
      */
     public record Served(

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.release.snapshot;
 
 import java.util.Optional;
 
-/** The pods of one version. Pods that are being deleted or have ended never count. */
+/** The pods of one version. Terminating and terminated pods never count. */
 public interface RevisionPods {
     int ready();
 

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A snapshot, interpreted as a release: the pods of the two versions, and the labels. This is all that decisions about
- * locks, commands, checks and traffic know of a workload. The workload must exist.
+ * A snapshot interpreted for a release: the pods of the two versions, and the labels. Decisions about locks, commands,
+ * checks and traffic see a workload only through this view. The workload must exist.
  */
 public interface RolloutView {
     AppSnapshot seen();
@@ -38,15 +38,15 @@ public interface RolloutView {
     /** The pods that have the template of {@link #terms}. */
     RevisionPods fresh();
 
-    /** Pods the app wants. */
+    /** The app's desired pod count. */
     int desired();
 
     RequestedPods requested();
 
-    /** What {@link #requested} returns after the action has been carried out. */
+    /** Returns the value that {@link #requested} will have after the action is executed. */
     RequestedPods requestedAfter(RolloutAction action);
 
-    /** How many pods of each version the controllers are asked to run. */
+    /** The replica counts requested for the two versions. */
     record RequestedPods(int stable, int canary) {}
 
     /** Starts a write to the labels of {@link #stable}. */
@@ -64,12 +64,12 @@ public interface RolloutView {
         return Workloads.label(stable(), key);
     }
 
-    /** Whether this release holds the workload. */
+    /** Whether this release holds the workload's lock. */
     default boolean held() {
         return terms().release().equals(stableLabel(ReleaseLabels.RELEASE));
     }
 
-    /** The last steps of the release. */
+    /** The current finishing step of the release. */
     default FinishStep step() {
         return FinishStep.of(stableLabel(ReleaseLabels.STEP));
     }
@@ -92,7 +92,7 @@ public interface RolloutView {
                         .orElse(0));
     }
 
-    /** Whose reservation it is. */
+    /** The maintenance that holds the reservation. */
     default String claimant() {
         return DrainReservation.on(stable())
                 .or(() -> canary().flatMap(DrainReservation::on))
@@ -108,7 +108,7 @@ public interface RolloutView {
     /** Time until the progress deadline; zero or less if it has passed. */
     default Duration untilDeadline() {
         Duration limit = terms().progressDeadline();
-        // a batch must not fail because it waits for a drain: by this time the reservation is removed or stale
+        // A batch must not fail while it waits for a drain, so wait at least until a reservation becomes stale.
         return (claimed() > 0 && limit.compareTo(DrainReservation.STALE) < 0 ? DrainReservation.STALE : limit)
                 .minus(idle());
     }

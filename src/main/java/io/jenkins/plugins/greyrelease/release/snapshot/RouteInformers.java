@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The caches of all objects of a namespace in which requests may be divided. They are opened when a release needs them
- * first.
+ * The informer caches for all objects of a namespace that can split traffic. They are opened when a release first needs
+ * them.
  */
 final class RouteInformers {
     /** @param found the routes that {@link #all} returned last, so that an unchanged object is not parsed again */
@@ -47,7 +47,7 @@ final class RouteInformers {
     private final Runnable news;
     private final List<Cache<?>> open = new ArrayList<>();
 
-    /** @param news called when an object has changed, or a cache has lost or found its connection */
+    /** @param news called when an object has changed, or a cache has disconnected or reconnected */
     RouteInformers(TrafficBackends backends, Cluster cluster, Informers informers, String namespace, Runnable news) {
         this.backends = backends;
         this.cluster = cluster;
@@ -59,7 +59,7 @@ final class RouteInformers {
     /**
      * Opens the caches that are not open yet.
      *
-     * @param routes those that the release names
+     * @param routes the routes that the release specifies
      */
     void open(List<String> routes) {
         for (TrafficBackend<?> backend : backends.of(routes)) {
@@ -85,21 +85,20 @@ final class RouteInformers {
         return open.stream().flatMap(Cache::all).toList();
     }
 
-    /** Puts the result of our own write into the cache of its kind, if there is one. */
+    /** Puts the result of this process's write into the cache of its kind, if there is one. */
     void written(HasMetadata object) {
         open.stream()
                 .filter(each -> each.backend().kind().kind().equals(object.getKind()))
                 .forEach(each -> each.written(object));
     }
 
-    /** The caches that are open. */
     List<Reflector<?>> reflectors() {
         List<Reflector<?>> all = new ArrayList<>();
         open.forEach(each -> all.add(each.reflector()));
         return all;
     }
 
-    /** Gives the caches back. */
+    /** Releases the caches. */
     void close() {
         open.forEach(each -> {
             each.reflector().forget(news);

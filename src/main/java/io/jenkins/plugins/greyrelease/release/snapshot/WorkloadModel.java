@@ -9,14 +9,14 @@ import io.jenkins.plugins.greyrelease.release.traffic.Neighbour;
 import io.jenkins.plugins.greyrelease.release.traffic.Track;
 import java.util.List;
 
-/** How one kind of workload stores its revisions and owns its pods. All methods are pure. */
+/** Describes how one kind of workload stores its revisions and owns its pods. All methods are pure. */
 public interface WorkloadModel {
     Kind<HasMetadata> kind();
 
     /** The kind in which the workload's controller keeps its history. */
     Kind<HasMetadata> revisionKind();
 
-    /** The label that tells the pods of different revisions apart. */
+    /** The label that distinguishes the pods of different revisions. */
     String revisionLabel();
 
     /** Reads an object of {@link #revisionKind}. */

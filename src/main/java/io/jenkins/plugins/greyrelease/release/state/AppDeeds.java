@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What was done to an app outside of releases, such as the isolation of a pod. It stands in the ConfigMap with the
- * record of its releases, under a key of its own: many decide by the newest line of a {@link ReleaseRecord}.
+ * The log of actions on an app outside of releases, such as isolating a pod. It is stored in the record's ConfigMap
+ * under a separate key, because many readers depend on the newest line of a {@link ReleaseRecord}.
  */
 public final class AppDeeds {
-    /** Its key in the record. */
+    /** The ConfigMap key. */
     static final String KEY = "deeds.jsonl";
 
-    /** Lines kept. */
+    /** The maximum number of lines kept. */
     static final int KEPT = 200;
 
     private static final int LONGEST_TEXT = 1000;
@@ -35,10 +35,9 @@ public final class AppDeeds {
     private AppDeeds() {}
 
     /**
-     * One of them.
+     * One action.
      *
-     * @param by a run or a person, in words
-     * @param message what was done
+     * @param by the display name of a run or user
      */
     public record Deed(Instant at, String by, Message message) {
 
@@ -90,7 +89,7 @@ public final class AppDeeds {
                 : map.getData().getOrDefault(KEY, "").lines().toList();
     }
 
-    /** What a record says, the oldest first. Skips lines that somebody has edited and that cannot be read. */
+    /** Reads the actions in a record, the oldest first. Skips lines that cannot be parsed. */
     public static List<Deed> in(ConfigMap map) {
         return lines(map).stream().flatMap(line -> read(line).stream()).toList();
     }
@@ -101,7 +100,7 @@ public final class AppDeeds {
             return Optional.of(new Deed(
                     Instant.parse(line.path("at").asText()), line.path("by").asText(), Message.read(line)));
         } catch (JsonProcessingException | DateTimeException e) {
-            // somebody edited the record: as if it said nothing
+            // Ignore a line that was corrupted by a manual edit.
             return Optional.empty();
         }
     }

@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The record of an app in one cluster, read.
+ * The parsed record of an app in one cluster.
  *
  * @param events its lines, the oldest first
- * @param clusters those that the newest release was asked for; empty if it does not say
- * @param leftOut clusters that releases of the app went on without
- * @param begun who began the newest release, as {@link ReleaseOrigin} writes it; empty: not known
+ * @param clusters the clusters of the newest release; empty if not recorded
+ * @param leftOut clusters that were excluded from releases of the app
+ * @param begun the origin of the newest release, as {@link ReleaseOrigin} writes it; empty if unknown
  */
 public record AppRecord(
         List<RecordedEvent> events, List<String> clusters, List<ExcludedCluster> leftOut, String begun) {
-    /** There is none. */
+    /** The value for an app without a record. */
     public static final AppRecord NONE = new AppRecord(List.of(), List.of(), List.of(), "");
 
     public AppRecord {
@@ -33,12 +33,12 @@ public record AppRecord(
                 data.getOrDefault(ReleaseOrigin.KEY, ""));
     }
 
-    /** Its lines about one release. */
+    /** Returns the events of one release. */
     public List<RecordedEvent> of(String release) {
         return events.stream().filter(each -> each.release().equals(release)).toList();
     }
 
-    /** Who began this release; empty: not known. */
+    /** Returns who started this release, or empty if unknown. */
     public Optional<ReleaseOrigin> origin(String release) {
         return ReleaseOrigin.read(begun, release);
     }

@@ -11,21 +11,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the check of one batch has achieved in one cluster. It is stored in labels of the stable Deployment, so that the
- * next process does not repeat a check, change the share of requests, or start a soak again. Each label names its
- * batch, so the next batch needs no write to discard it.
+ * The progress of one batch's check in one cluster. It is stored in labels of the stable Deployment, so that the next
+ * process does not repeat a check, change the traffic share, or restart a soak. Each label includes its batch number,
+ * so the next batch needs no write to discard it.
  *
- * @param batch counted from 1; 0: none
- * @param passed whether the check has passed
- * @param share tenths of a percent of the requests that the check has set; empty: the batch's own share applies
- * @param soakEnd when the soak after this batch ends; empty: it has not started
+ * @param batch counted from 1; 0 for none
+ * @param share the traffic share that the check has set, in tenths of a percent; if empty, the batch's own share
+ *     applies
+ * @param soakEnd when the soak after this batch ends; empty if it has not started
  */
 public record CheckProgress(int batch, boolean passed, OptionalInt share, Optional<Instant> soakEnd) {
     public static final CheckProgress NONE = of(0);
 
     private static final Pattern BATCH_AND_VALUE = Pattern.compile("(\\d{1,9})-(\\d{1,15})");
 
-    /** A batch whose check has achieved nothing yet. */
+    /** Returns the initial progress of a batch. */
     public static CheckProgress of(int batch) {
         return new CheckProgress(batch, false, OptionalInt.empty(), Optional.empty());
     }
@@ -53,7 +53,7 @@ public record CheckProgress(int batch, boolean passed, OptionalInt share, Option
                 : Optional.empty();
     }
 
-    /** The labels that store it. */
+    /** Returns the labels that store this progress. */
     public Map<String, String> labels() {
         Map<String, String> labels = new LinkedHashMap<>();
         if (passed) {
@@ -64,7 +64,7 @@ public record CheckProgress(int batch, boolean passed, OptionalInt share, Option
         return labels;
     }
 
-    /** This progress if it belongs to that batch, otherwise none. */
+    /** Returns this progress if it belongs to the given batch, and otherwise that batch's initial progress. */
     public CheckProgress in(int other) {
         return other == batch ? this : of(other);
     }

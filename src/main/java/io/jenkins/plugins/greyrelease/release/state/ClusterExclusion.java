@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Writes to the record of one cluster which others a release goes on without. The process that drives the release reads
- * it.
+ * Writes the clusters that are excluded from a release to the record of one cluster, where the release's owner reads
+ * them.
  */
 public final class ClusterExclusion {
     private static final Duration AGAIN = Duration.ofSeconds(1);
@@ -34,13 +34,13 @@ public final class ClusterExclusion {
         this.scheduler = scheduler;
     }
 
-    /** Completes when the record has them; fails with a {@link KubeException}. */
+    /** Completes when the clusters are recorded, or fails with a {@link KubeException}. */
     public CompletableFuture<Void> note(List<ExcludedCluster> clusters) {
         return new Retry(scheduler, TRIES, AGAIN, ClusterExclusion::passes).call(() -> write(clusters));
     }
 
     private static boolean passes(Throwable failure) {
-        // somebody else may have made the record meanwhile
+        // Another client may have created the record concurrently.
         return failure instanceof KubeException kube && (kube.passing() || kube.reason() == Reason.ALREADY_EXISTS);
     }
 

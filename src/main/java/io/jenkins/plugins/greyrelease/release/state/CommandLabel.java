@@ -9,38 +9,37 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A command for a release that another process may drive: the value of {@link ReleaseLabels#ASKED} on one of its stable
- * Deployments. The driving process carries it out or refuses it, and removes the label once the cluster's other labels
- * show the result. If that process dies first, the label is still there, and the next one carries the command out.
+ * A command for a release that another process may own, stored as the value of {@link ReleaseLabels#ASKED} on one of
+ * its stable Deployments. The owner executes or rejects the command, and removes the label once the cluster's other
+ * labels show the result. If the owner dies first, the label remains and the next owner executes the command.
  *
- * @param command the command
- * @param nonce tells two equal commands apart
- * @param by who gave it, as a label can hold it
+ * @param nonce distinguishes two equal commands
+ * @param by the issuer, sanitized for a label value
  */
 public record CommandLabel(Command command, String nonce, String by) {
     private static final Pattern FORM = Pattern.compile("([a-z-]+)\\.([a-z0-9]+)\\.(.+)");
-    /** Label values have 63 characters; command and nonce come first. */
+    /** A label value has at most 63 characters, some of which the command and nonce use. */
     private static final int LONGEST = 32;
-    /** How the nonce begins of commands that leave clusters out. */
+    /** The nonce prefix of commands that exclude clusters. */
     private static final String WITHOUT = "less";
 
     public CommandLabel {
         by = PauseReason.slug(by, LONGEST);
     }
 
-    /** Whether a label that is left in a cluster where this release has ended was meant for this release. */
+    /** Whether a label in a cluster where this release has ended is addressed to this release. */
     public static boolean isFor(String release, String label) {
         return read(label)
                 .filter(order -> order.nonce().replaceFirst("^" + WITHOUT, "").startsWith(release))
                 .isPresent();
     }
 
-    /** Whether the driving process has to read first which clusters are left out, see {@link ExcludedCluster}. */
+    /** Whether the owner must first read which clusters are excluded; see {@link ExcludedCluster}. */
     public static boolean leavesOut(String label) {
         return read(label).filter(order -> order.nonce().startsWith(WITHOUT)).isPresent();
     }
 
-    /** The same command, marked as one that leaves clusters out. Earlier versions of this program ignore the mark. */
+    /** Returns a copy marked as excluding clusters. Earlier versions of this program ignore the mark. */
     public CommandLabel leavingOut() {
         return new CommandLabel(command, WITHOUT + nonce, by);
     }
@@ -57,7 +56,7 @@ public record CommandLabel(Command command, String nonce, String by) {
         return word(command) + "." + nonce + "." + (by.isEmpty() ? "somebody" : by);
     }
 
-    /** Reads the label; empty if this version does not know the command. */
+    /** Parses the label. Returns empty if this version does not support the command. */
     public static Optional<CommandLabel> read(String label) {
         Matcher matcher = FORM.matcher(label);
         return matcher.matches()

@@ -15,48 +15,46 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A cluster that a release went on without, as the records of the others keep it until the cluster has taken part in a
- * release again. What is left of the release in that cluster is rolled back, never continued.
+ * A cluster that was excluded from a release. The records of the other clusters keep this entry until the cluster takes
+ * part in a release again. The remains of the release in the excluded cluster are rolled back, never resumed.
  *
- * @param cluster its name
- * @param release id of the release; empty: any release that is found there
- * @param at since when
- * @param why who left it out, or the reason
+ * @param release the release ID; if empty, any release found in the cluster
+ * @param at the time of the exclusion
+ * @param why who excluded the cluster, or the reason
  */
 public record ExcludedCluster(String cluster, String release, Instant at, String why) {
-    /** Their key in the record. */
+    /** The ConfigMap key in the record. */
     static final String KEY = "left-out.json";
 
-    /** An id that no release has. */
+    /** An ID that no release has. */
     private static final String NONE = "none";
 
-    /** A cluster that a person left out without naming the release. */
+    /** Creates an exclusion that is not bound to a release yet. */
     public static ExcludedCluster asked(String cluster, Instant at) {
         return new ExcludedCluster(cluster, "", at, "it did not answer, or was left out by name");
     }
 
-    /** The same of this release. */
+    /** Returns a copy bound to the given release. */
     public ExcludedCluster of(String other) {
         return new ExcludedCluster(cluster, other, at, why);
     }
 
-    /** Whether this is about that cluster in that release. */
+    /** Whether this exclusion applies to the given cluster and release. */
     public boolean is(String otherCluster, String otherRelease) {
         return cluster.equals(otherCluster) && (release.isEmpty() || release.equals(otherRelease));
     }
 
-    /** What the record of an app says in one cluster; none if there is no record. */
+    /** Reads the exclusions from an app's record in one cluster; none if there is no record. */
     public static CompletableFuture<List<ExcludedCluster>> in(Cluster cluster, String namespace, String app) {
         return KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, ReleaseLabels.own(app))
                 .thenApply(map -> map.map(ExcludedCluster::in).orElse(List.of()));
     }
 
-    /** What this record says. */
     public static List<ExcludedCluster> in(ConfigMap record) {
         return record.getData() == null ? List.of() : read(record.getData().getOrDefault(KEY, ""));
     }
 
-    /** Reads what {@link #write} wrote; nothing if somebody spoiled it. */
+    /** Parses the output of {@link #write}. Returns nothing if it is corrupted. */
     static List<ExcludedCluster> read(String text) {
         List<ExcludedCluster> found = new ArrayList<>();
         try {
@@ -68,13 +66,12 @@ public record ExcludedCluster(String cluster, String release, Instant at, String
                         each.path("why").asText()));
             }
         } catch (JsonProcessingException | DateTimeException e) {
-            // somebody edited the record: as if it said nothing
+            // Ignore data that was corrupted by a manual edit.
             return List.of();
         }
         return found;
     }
 
-    /** As JSON. */
     static String write(List<ExcludedCluster> all) {
         ArrayNode array = Json.createArrayNode();
         all.forEach(each -> array.addObject()
@@ -86,20 +83,19 @@ public record ExcludedCluster(String cluster, String release, Instant at, String
     }
 
     /**
-     * What a record says next.
+     * Returns the updated exclusions of a record.
      *
-     * @param before what it says
-     * @param more clusters that are left out now; the newest release counts
-     * @param back clusters that have taken part in a release until it ended
-     * @param last the last release in the record: anything that a cluster has left from when it was down belongs to
-     *     that one
+     * @param before the current exclusions
+     * @param more newly excluded clusters; the newest release wins
+     * @param back clusters that have taken part in a release until its end
+     * @param last the last release in the record, to which any leftovers in a cluster that was down belong
      */
     static List<ExcludedCluster> changed(
             List<ExcludedCluster> before, Collection<ExcludedCluster> more, Collection<String> back, String last) {
         List<ExcludedCluster> changed = new ArrayList<>(before);
         changed.removeIf(each -> back.contains(each.cluster()));
         for (ExcludedCluster each : more) {
-            // later releases that leave the cluster out do not change which release it still has
+            // Later releases that exclude the cluster do not change which release it still holds.
             boolean known = changed.stream()
                     .filter(other -> other.cluster().equals(each.cluster()))
                     .anyMatch(

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The last steps of a release in one cluster: values of the label {@link ReleaseLabels#STEP}. */
 public enum FinishStep {
-    /** Not there yet. */
+    /** The final steps have not started. */
     NONE,
     /** The canary has all pods and stable is scaled to zero. The release can still roll back. */
     DRAIN,
@@ -16,7 +16,8 @@ public enum FinishStep {
      */
     ROLL,
     /**
-     * Stable runs the new template and is no longer paused by us. The autoscaler and the labels remain to be restored.
+     * Stable runs the new template, and the release has unpaused it. The autoscaler and the labels remain to be
+     * restored.
      */
     DONE;
 

@@ -26,7 +26,7 @@ import java.util.stream.StreamSupport;
  * value is not the default, so that plans of earlier versions keep their hashes.
  */
 final class GroupFields {
-    /** The fields of format 1, which wrote them whatever their values were. */
+    /** The fields that format 1 always wrote, even with default values. */
     private static final Set<String> ALWAYS = Set.of(
             "capacity",
             "maxSurge",
@@ -38,7 +38,7 @@ final class GroupFields {
             "onAbort",
             "maxFailedClusters");
 
-    /** Java looks them up anew each time. */
+    /** Cached, because the JDK recomputes record components on every call. */
     private static final ClassValue<RecordComponent[]> FIELDS = new ClassValue<>() {
         @Override
         protected RecordComponent[] computeValue(Class<?> group) {
@@ -48,7 +48,7 @@ final class GroupFields {
 
     private GroupFields() {}
 
-    /** Name and value of each field, in order. */
+    /** Returns the name and value of each field, in order. */
     static Map<String, Object> of(ReleaseSpec spec) {
         Map<String, Object> fields = of(spec.limits(), PodLimits.DEFAULT);
         fields.putAll(of(spec.timing(), Timing.DEFAULT));
@@ -57,7 +57,7 @@ final class GroupFields {
         return fields;
     }
 
-    /** The same for one group. */
+    /** Returns the name and value of each field of one group. */
     static <T extends Record> Map<String, Object> of(T group, T defaults) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (RecordComponent field : FIELDS.get(group.getClass())) {
@@ -87,10 +87,10 @@ final class GroupFields {
     }
 
     /**
-     * Reads a group that {@link #write} wrote. A field that is missing has its default.
+     * Reads a group that {@link #write} wrote. A missing field gets its default.
      *
-     * @throws IllegalArgumentException if a value is not of its field's type
-     * @throws java.time.DateTimeException if a duration is none
+     * @throws IllegalArgumentException if a value does not have its field's type
+     * @throws java.time.DateTimeException if a duration is invalid
      */
     static <T extends Record> T read(JsonNode node, T defaults) {
         RecordComponent[] fields = FIELDS.get(defaults.getClass());

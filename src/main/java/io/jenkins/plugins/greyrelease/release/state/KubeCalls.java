@@ -16,14 +16,14 @@ public final class KubeCalls {
     private KubeCalls() {}
 
     /**
-     * The {@code KubeException} behind a failure. Any other exception is an error in this program; it becomes a
-     * SERVER_ERROR with its text.
+     * Returns the {@code KubeException} behind a failure. Any other exception is a bug in this program, and becomes a
+     * SERVER_ERROR with its message.
      */
     public static KubeException cause(String cluster, String doing, Throwable failure) {
         return KubeException.of(cluster, doing, failure);
     }
 
-    /** The object, or empty if it, or its whole kind, is not there. */
+    /** Gets an object. Returns empty if the object or its kind does not exist. */
     public static <T extends HasMetadata> CompletableFuture<Optional<T>> find(
             Cluster cluster, Kind<T> kind, String namespace, String name) {
         return orElse(cluster.get(kind, namespace, name).thenApply(Optional::of), Optional.empty());
@@ -37,7 +37,7 @@ public final class KubeCalls {
         return kind.everywhere() ? items : orElse(items, List.of());
     }
 
-    /** {@code absent} instead of NOT_FOUND: the object, or its whole kind, is not there. */
+    /** Maps NOT_FOUND, for a missing object or kind, to {@code absent}. */
     public static <T> CompletableFuture<T> orElse(CompletableFuture<T> call, T absent) {
         return call.exceptionally(failure -> {
             KubeException cause = cause("", "", failure);

@@ -5,14 +5,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Why a release is paused until a person says how to go on. Kept in the label {@link ReleaseLabels#PAUSED}, so that the
- * pause outlives the process.
+ * The reason why a release is paused. Stored in the label {@link ReleaseLabels#PAUSED}, so that the pause outlives the
+ * process.
  *
- * @param cause the kind of pause
- * @param about who or where, as a label can hold it: {@code alice}, {@code gd9-a.batch-2}
+ * @param about the user or location, sanitized for a label value: {@code alice}, {@code gd9-a.batch-2}
  */
 public record PauseReason(Cause cause, String about) {
-    /** Label values have 63 characters; the cause and a separator come first. */
+    /** A label value has at most 63 characters, some of which the cause and a separator use. */
     private static final int LONGEST = 50;
 
     public PauseReason {
@@ -21,17 +20,15 @@ public record PauseReason(Cause cause, String about) {
 
     /** The kinds of pauses. */
     public enum Cause {
-        /** Somebody paused the release: lasts until somebody resumes it. */
+        /** A user paused the release. Lasts until a user resumes it. */
         PERSON,
-        /**
-         * A check or pods failed, and {@code onFailure} is {@code pause}: lasts until somebody resumes the release.
-         */
+        /** A check or pods failed, and {@code onFailure} is {@code pause}. Lasts until a user resumes the release. */
         FAILURE,
-        /** The run was stopped, and {@code onAbort} is {@code pause}: lasts until the release is run again. */
+        /** The run was stopped, and {@code onAbort} is {@code pause}. Lasts until the release is run again. */
         ABORT
     }
 
-    /** A failed batch. */
+    /** Returns the reason for a failed batch. */
     public static PauseReason failure(String cluster, int batch) {
         return new PauseReason(Cause.FAILURE, cluster + ".batch-" + batch);
     }
@@ -41,7 +38,10 @@ public record PauseReason(Cause cause, String about) {
         return cause.name().toLowerCase(Locale.ROOT) + (about.isEmpty() ? "" : "_" + about);
     }
 
-    /** Reads the label; empty if there is none. A value that somebody else wrote counts as a pause by that person. */
+    /**
+     * Parses the label, or returns empty if it is not set. An unrecognized value counts as a pause by a user of that
+     * name.
+     */
     public static Optional<PauseReason> read(String label) {
         if (label.isEmpty()) {
             return Optional.empty();
@@ -56,12 +56,11 @@ public record PauseReason(Cause cause, String about) {
         return Optional.of(new PauseReason(Cause.PERSON, label));
     }
 
-    /** In words: {@code paused by alice}. */
+    /** Returns a description such as {@code paused by alice}. */
     public String words() {
         return message().text();
     }
 
-    /** The reason as a message. */
     public Message message() {
         String who = about.isEmpty() ? "somebody" : about;
         return switch (cause) {
@@ -71,7 +70,7 @@ public record PauseReason(Cause cause, String about) {
         };
     }
 
-    /** The text in the characters and length that a label value allows. */
+    /** Reduces a string to the characters and length that a label value allows. */
     static String slug(String text, int longest) {
         String plain = text.replaceAll("[^A-Za-z0-9._-]+", "-").replaceAll("^[^A-Za-z0-9]+", "");
         return plain.substring(0, Math.min(longest, plain.length())).replaceAll("[^A-Za-z0-9]+$", "");

@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Turns a release's arguments into the request that the plan's hash covers: the same arguments find the same release
- * again.
+ * Converts a release's arguments into the request that the plan hash covers, so that the same arguments find the same
+ * release again.
  */
 public final class PlanBinding {
 
-    /** Part of plan hashes: never change it. */
+    /** Part of plan hashes, so never change it. */
     private static final String IMAGE = "image ";
 
     private PlanBinding() {}
@@ -27,11 +27,11 @@ public final class PlanBinding {
     }
 
     /**
-     * The request that a label stands for: this one, this one as format 1 hashed it, which read some
-     * manifests differently, or this one without the clusters that were left out.
+     * Returns the request that matches a plan label. The candidates are the specification itself, the specification
+     * without its excluded clusters, and its format 1 form, which parsed some manifests differently.
      *
      * @param plan value of {@link ReleaseLabels#PLAN}
-     * @return empty if the label is of another plan or version
+     * @return empty if the label belongs to another plan or version
      */
     public static Optional<PlanRequest> named(String plan, ReleaseSpec spec) {
         Stream<PlanRequest> before = spec.change() instanceof Change.Manifest manifest
@@ -55,7 +55,7 @@ public final class PlanBinding {
                 policy(spec, change));
     }
 
-    /** First 16 hex digits, fit for a label. */
+    /** Returns the first 16 hex digits, for use as a label value. */
     public static String label(String planHash) {
         return planHash.substring(0, 16);
     }
@@ -65,7 +65,7 @@ public final class PlanBinding {
         return policy.replaceFirst(";.*", "");
     }
 
-    /** Plan hashes cover this text: never reword it. */
+    /** Plan hashes cover this text, so never reword it. */
     private static String policy(ReleaseSpec spec, String change) {
         return Stream.concat(
                         Stream.of("change=" + change),
@@ -74,14 +74,14 @@ public final class PlanBinding {
                 .collect(Collectors.joining(";"));
     }
 
-    /** Where nothing was said, format 1 had 0 for maxUnavailable and else the Deployment's own value. */
+    /** For unset values, format 1 wrote 0 for maxUnavailable and "own" (the Deployment's value) for the others. */
     private static String text(String name, Object value) {
         return value instanceof Optional<?> optional
                 ? optional.map(Object::toString).orElse(name.equals("maxUnavailable") ? "0" : "own")
                 : value.toString();
     }
 
-    /** The new version in a few words; a manifest by the hash of its template. */
+    /** Summarizes the new version. A manifest is identified by the hash of its template. */
     public static String change(Change change) {
         if (change instanceof Change.Image image) {
             return IMAGE + image.container().map(c -> c + "=").orElse("") + image.image();
@@ -119,7 +119,7 @@ public final class PlanBinding {
         return "manifest " + hash;
     }
 
-    /** A text that starts with {@link #change}, as a message. */
+    /** Converts a string that starts with the output of {@link #change} to a message. */
     public static Message describe(String change) {
         return change.startsWith(IMAGE)
                 ? Message.of("event.image", "image {0}", change.substring(IMAGE.length()))

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 public final class RecordLines {
     private RecordLines() {}
 
-    /** When a line was written, and by which release. */
+    /** The time and release of a line. */
     public record Line(Instant at, String release) {}
 
-    /** Parses a line. A line of an earlier version gets the fields that are written today. */
+    /** Parses a line, and upgrades a line from an earlier version to the current fields. */
     static JsonNode parse(String text) throws JsonProcessingException {
         JsonNode line = Json.readTree(text);
         if (line instanceof ObjectNode object) {
@@ -26,7 +26,7 @@ public final class RecordLines {
         return line;
     }
 
-    /** The newest line; empty if there is none, or somebody spoiled it. */
+    /** Returns the newest line, or empty if there is none or it is corrupted. */
     public static Optional<Line> newest(String events) {
         return events.lines().reduce((first, second) -> second).flatMap(text -> {
             try {
@@ -35,13 +35,13 @@ public final class RecordLines {
                         Instant.parse(line.path("at").asText()),
                         line.path("release").asText()));
             } catch (JsonProcessingException | DateTimeException e) {
-                // somebody edited the record: as if it said nothing
+                // Ignore a line that was corrupted by a manual edit.
                 return Optional.empty();
             }
         });
     }
 
-    /** The answer to a {@link CommandLabel}, from the record of an app. */
+    /** Finds the response to a {@link CommandLabel} in the record of an app. */
     public static Optional<CommandAnswer> answer(String events, String order) {
         return events.lines()
                 .filter(line -> line.contains(order))
@@ -49,7 +49,7 @@ public final class RecordLines {
                     try {
                         return CommandAnswer.read(parse(line), order).stream();
                     } catch (JsonProcessingException e) {
-                        // somebody edited the record; no decision depends on it
+                        // Skip a corrupted line; no decision depends on the record.
                         return Stream.empty();
                     }
                 })

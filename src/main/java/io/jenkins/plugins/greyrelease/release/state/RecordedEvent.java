@@ -13,16 +13,15 @@ import java.util.Optional;
 /**
  * A line of a {@link ReleaseRecord}.
  *
- * @param at when it happened, on the clock of the process that drove the release
- * @param release id of the release
- * @param kind empty if only later versions know it
- * @param batch counted from 1; 0: none
- * @param message what happened
- * @param line the whole line, with what it has beside
+ * @param at the time by the clock of the release's owner
+ * @param release the release ID
+ * @param kind empty if the kind was added in a later version
+ * @param batch counted from 1; 0 for none
+ * @param line the complete JSON line, including additional keys
  */
 public record RecordedEvent(
         Instant at, String release, Optional<Kind> kind, int batch, Message message, JsonNode line) {
-    /** All lines, the oldest first. Skips those that cannot be read: somebody edited them. */
+    /** Parses all lines, the oldest first. Skips lines that are corrupted. */
     public static List<RecordedEvent> all(String events) {
         return events.lines().flatMap(line -> read(line).stream()).toList();
     }
@@ -37,12 +36,12 @@ public record RecordedEvent(
         return line.path("outcome").asText();
     }
 
-    /** Who caused the event; empty if the release did so by itself. */
+    /** Returns who caused the event, or empty if it was automatic. */
     public Optional<String> actor() {
         return Optional.ofNullable(line.get("actor")).map(JsonNode::asText);
     }
 
-    /** Whether it is one of these. */
+    /** Whether the event has one of these kinds. */
     public boolean is(Kind... kinds) {
         return kind.filter(Arrays.asList(kinds)::contains).isPresent();
     }
@@ -61,7 +60,7 @@ public record RecordedEvent(
                     Message.read(line),
                     line));
         } catch (JsonProcessingException | DateTimeException e) {
-            // somebody edited the record: as if it said nothing
+            // Ignore a line that was corrupted by a manual edit.
             return Optional.empty();
         }
     }

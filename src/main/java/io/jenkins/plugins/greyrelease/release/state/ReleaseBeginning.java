@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a release brings to one cluster, as the line of the record says with which it begins there.
+ * The details of a release in one cluster, stored in the record line that marks its start there.
  *
- * @param by the run or person that asked for it; empty: not known
- * @param from images of the version before; none: the record does not say
+ * @param by the requesting run or user; empty if unknown
+ * @param from images of the old version; empty if not recorded
  * @param to images of the new version
  * @param plan value of {@link ReleaseLabels#PLAN}
- * @param pods that the app wanted
- * @param batches that concern the cluster; 0: the record does not say
- * @param sizes of all batches, as they were asked for; none: the record does not say
- * @param back whether it is a rollback to an earlier version
- * @param config name of the ConfigMap with other configuration than before; empty: it stays
- * @param fromTemplate {@link TemplateHash} of the version before; empty if the record does not have it
- * @param toTemplate the same of the new version
+ * @param pods the app's desired pod count
+ * @param batches the number of batches that affect the cluster; 0 if not recorded
+ * @param sizes the requested sizes of all batches; empty if not recorded
+ * @param back whether the release is a rollback to an earlier version
+ * @param config name of the new ConfigMap; empty if the configuration is unchanged
+ * @param fromTemplate {@link TemplateHash} of the old version; empty if not recorded
+ * @param toTemplate the template hash of the new version
  */
 public record ReleaseBeginning(
         String by,
@@ -34,7 +34,7 @@ public record ReleaseBeginning(
         String config,
         String fromTemplate,
         String toTemplate) {
-    /** Its key in the line. */
+    /** The JSON key in the line. */
     public static final String KEY = "begins";
 
     public ReleaseBeginning {
@@ -43,7 +43,6 @@ public record ReleaseBeginning(
         sizes = List.copyOf(sizes);
     }
 
-    /** As JSON for the line. */
     public ObjectNode json() {
         ObjectNode node = Json.createObjectNode().put("by", by);
         from.forEach(node.putArray("from")::add);
@@ -54,7 +53,7 @@ public record ReleaseBeginning(
         return config.isEmpty() ? node : node.put("config", config);
     }
 
-    /** What a line says; empty if it is another kind of line. */
+    /** Reads the details from a line. Returns empty for other kinds of lines. */
     public static Optional<ReleaseBeginning> in(RecordedEvent event) {
         JsonNode node = event.line().path(KEY);
         if (node.isObject()) {

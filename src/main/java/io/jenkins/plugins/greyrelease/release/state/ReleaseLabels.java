@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The labels that carry a release's state on its two Deployments. They are set in the same write as the change they
- * describe. Labels, not annotations: Kubernetes copies annotations to ReplicaSets, and {@code kubectl rollout undo}
- * would bring them back.
+ * The labels that hold a release's state on its two Deployments. They are set in the same write as the change they
+ * describe. Annotations are unsuitable because Kubernetes copies them to ReplicaSets, and {@code kubectl rollout undo}
+ * would restore them.
  */
 public final class ReleaseLabels {
     /** Field manager and prefix of labels. */
@@ -14,37 +14,54 @@ public final class ReleaseLabels {
 
     private static final String PREFIX = MANAGER + "/";
 
-    /** Id of the release. On the stable Deployment this label is the lock. */
+    /** The release ID. On the stable Deployment this label is the lock. */
     public static final String RELEASE = PREFIX + "release";
     /** {@code stable} or {@code canary}. */
     public static final String TRACK = PREFIX + "track";
     /** {@link ReleasePhase} of the release in this cluster; on the stable Deployment. */
     public static final String PHASE = PREFIX + "phase";
-    /** Each new holder of the Lease raises it. On both, so that late writes of the previous holder conflict. */
+    /**
+     * Incremented by each new holder of the Lease. On both Deployments, so that late writes of the previous holder
+     * conflict.
+     */
     public static final String EPOCH = PREFIX + "epoch";
-    /** {@code release}, or {@code revert} where the release had ended already and is rolled back. On stable. */
+    /**
+     * {@code release}, or {@code revert} if the release had already finished in the cluster and is being rolled back.
+     * On stable.
+     */
     public static final String MODE = PREFIX + "mode";
     /** First 16 hex digits of the plan's hash. On stable. */
     public static final String PLAN = PREFIX + "plan";
-    /** What is being released: first 16 hex digits of the new template's hash. On both. */
+    /** First 16 hex digits of the new template's hash. On both. */
     public static final String TARGET = PREFIX + "target";
-    /** Hash of the template this Deployment had when we last wrote it: if it differs, somebody else has edited it. */
+    /**
+     * Hash of this Deployment's template at the release's last write. A mismatch means that another client has edited
+     * it.
+     */
     public static final String TEMPLATE = PREFIX + "template";
-    /** Pods the app wants, stable and canary together (stable alone in surge). On both: it outlives one of them. */
+    /**
+     * The app's desired pod count for stable and canary together (stable alone in surge mode). On both, so that it
+     * survives the deletion of either.
+     */
     public static final String DESIRED = PREFIX + "desired";
-    /** {@code surge} or {@code replace}, as agreed when it began: autoscalers may come and go meanwhile. On stable. */
+    /**
+     * {@code surge} or {@code replace}, fixed when the release starts because autoscalers may be added or removed
+     * later. On stable.
+     */
     public static final String CAPACITY = PREFIX + "capacity";
-    /** {@code spec.replicas} as we last wrote it: if it differs, somebody else has scaled. On both. */
+    /**
+     * The {@code spec.replicas} that the release last wrote. A mismatch means that another client has scaled. On both.
+     */
     public static final String WROTE = PREFIX + "wrote";
-    /** The highest batch that may run, counted from 1. On canary, in the write that begins the batch. */
+    /** The highest batch that may run, counted from 1. Set on canary by the write that starts the batch. */
     public static final String BATCH = PREFIX + "batch";
     /** How many canary pods this batch allows; batches that are done keep their size. On canary. */
     public static final String ALLOWED = PREFIX + "allowed";
-    /** Hash of the template the stable Deployment had when the release began. On stable. */
+    /** Hash of the stable Deployment's template when the release started. On stable. */
     public static final String ORIGIN = PREFIX + "origin";
     /**
-     * {@code metadata.generation} after we wrote the template: a higher one means that somebody else has edited it. On
-     * stable.
+     * {@code metadata.generation} after the release wrote the template. A higher value means that another client has
+     * edited it. On stable.
      */
     public static final String GENERATION = PREFIX + "generation";
     /**
@@ -52,14 +69,17 @@ public final class ReleaseLabels {
      * {@code done}. On stable.
      */
     public static final String STEP = PREFIX + "step";
-    /** The highest batch that had its size and served. On stable, in the write that takes the last pod it replaces. */
+    /**
+     * The highest batch that was at full size and serving. Set on stable by the write that removes the last pod that
+     * the batch replaces.
+     */
     public static final String REACHED = PREFIX + "reached";
     /**
-     * How many canary pods there were when {@link #REACHED} was written: that many, the oldest, must stay ready. On
+     * The number of canary pods when {@link #REACHED} was written. That many of the oldest pods must stay ready. On
      * stable.
      */
     public static final String SETTLED = PREFIX + "settled";
-    /** Their restarts at that time: one more fails the batch. On stable. */
+    /** The restart count of the {@link #SETTLED} pods at that time. One more restart fails the batch. On stable. */
     public static final String RESTARTS = PREFIX + "restarts";
     /**
      * The batch whose check has passed, while no later batch has started in this cluster. On stable. See {@link
@@ -76,44 +96,44 @@ public final class ReleaseLabels {
     /** The labels of a {@link CheckProgress}. */
     public static final List<String> OF_CHECKS = List.of(PASSED, SHARE, SOAK_END);
 
-    /** The release is paused until a person says how to go on, and why: see {@link PauseReason}. On stable. */
+    /** Marks the release as paused and holds the reason; see {@link PauseReason}. On stable. */
     public static final String PAUSED = PREFIX + "paused";
 
-    /** A command from somebody outside the driving process: see {@link CommandLabel}. On stable. */
+    /** A command from outside the owning process; see {@link CommandLabel}. On stable. */
     public static final String ASKED = PREFIX + "asked";
 
-    /** Pods that may be missing, as agreed for the release: {@code 2}, or {@code 25p} for a percentage. On stable. */
+    /** The release's maxUnavailable: {@code 2}, or {@code 25p} for a percentage. On stable. */
     public static final String UNAVAILABLE = PREFIX + "unavailable";
 
-    /** Pods that the drain of a node is about to evict: see {@code DrainReservation}. On both; not a release's own. */
+    /**
+     * The number of pods that a node drain is about to evict; see {@code DrainReservation}. On both. Owned by the
+     * drain, not the release.
+     */
     public static final String DRAINED = PREFIX + "drained";
-    /** Who reserved {@link #DRAINED}. On both. */
+    /** The maintenance that reserved {@link #DRAINED}. On both. */
     public static final String DRAINED_BY = PREFIX + "drained-by";
 
-    /** On a parked ReplicaSet: an annotation that keeps its labels as JSON. */
+    /** An annotation on a parked ReplicaSet that stores its labels as JSON. */
     public static final String PARKED = PREFIX + "parked";
 
-    /**
-     * On a ReplicaSet: an annotation that says which fields the manifest had that was applied last, see
-     * {@code LastApplied}.
-     */
+    /** An annotation on a ReplicaSet that lists the fields of the last applied manifest; see {@code LastApplied}. */
     public static final String APPLIED = PREFIX + "applied";
 
-    /** On a ConfigMap that a release brought as configuration: the app that reads it. */
+    /** The app that reads a released ConfigMap. On that ConfigMap. */
     public static final String CONFIG = PREFIX + "config";
 
     private ReleaseLabels() {}
 
     /**
-     * The labels of a configuration's ConfigMap.
+     * Returns the labels of a configuration's ConfigMap.
      *
-     * @param release the last one that brought it
+     * @param release the last release that included it
      */
     public static Map<String, String> ofConfig(String app, String release) {
         return Map.of(CONFIG, app, RELEASE, release);
     }
 
-    /** Whether a label belongs to a drain's reservation: a release does not clean those up. */
+    /** Whether a label belongs to a drain's reservation, which a release does not clean up. */
     public static boolean isDrains(String key) {
         return key.equals(DRAINED) || key.equals(DRAINED_BY);
     }

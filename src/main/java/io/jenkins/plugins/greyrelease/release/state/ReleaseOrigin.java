@@ -15,17 +15,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Who began a release, and when. Shown to a later release that wants the same app in the same cluster.
+ * The requester and start time of a release. Shown when a later release targets the same app in the same cluster.
  *
- * @param by a run or a person, in words; empty: not known
+ * @param by the display name of a run or user; empty if unknown
  */
 public record ReleaseOrigin(String by, Instant since) {
-    /** Its key in the record. */
+    /** The ConfigMap key in the record. */
     public static final String KEY = "begun.json";
 
     private static final Pattern RUN = Pattern.compile("run (\\S.*) \\((https?://\\S+)\\)");
 
-    /** The value of {@link #by} for a run. It is stored, and {@link #link} reads it: never change the format. */
+    /**
+     * Returns the value of {@link #by} for a run. It is stored and parsed by {@link #link}, so never change the format.
+     */
     public static String ofRun(String id, String url) {
         return "run " + id + (url.isEmpty() ? "" : " (" + url + ")");
     }
@@ -35,7 +37,7 @@ public record ReleaseOrigin(String by, Instant since) {
         return Optional.of(RUN.matcher(by)).filter(Matcher::matches).map(run -> Map.entry(run.group(1), run.group(2)));
     }
 
-    /** Who began a release, if the record of a cluster knows. */
+    /** Reads the origin of a release from a cluster's record, if present. */
     public static CompletableFuture<Optional<ReleaseOrigin>> find(
             Cluster cluster, String namespace, String app, String release) {
         return KubeCalls.find(cluster, Kind.CONFIG_MAP, namespace, ReleaseLabels.own(app))
@@ -44,12 +46,12 @@ public record ReleaseOrigin(String by, Instant since) {
                         .flatMap(text -> read(text, release)));
     }
 
-    /** Such as {@code begun by run shop/cart#7 at 2026-01-05T10:00:00Z}. */
+    /** Returns a description such as {@code begun by run shop/cart#7 at 2026-01-05T10:00:00Z}. */
     public String words() {
         return "begun " + (by.isEmpty() ? "" : "by " + by + " ") + "at " + since.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** As JSON for the record. */
+    /** Serializes the origin as JSON for the record. */
     public String write(String release) {
         return Json.createObjectNode()
                 .put("release", release)
@@ -58,7 +60,7 @@ public record ReleaseOrigin(String by, Instant since) {
                 .toString();
     }
 
-    /** Reads what {@link #write} wrote; empty if it is about another release, or somebody spoiled it. */
+    /** Parses the output of {@link #write}. Returns empty if it belongs to another release or is corrupted. */
     static Optional<ReleaseOrigin> read(String text, String release) {
         try {
             JsonNode node = Json.readTree(text);
@@ -68,7 +70,7 @@ public record ReleaseOrigin(String by, Instant since) {
                             Instant.parse(node.path("at").asText())))
                     : Optional.empty();
         } catch (JsonProcessingException | DateTimeException e) {
-            // somebody edited the record: as if it said nothing
+            // Ignore data that was corrupted by a manual edit.
             return Optional.empty();
         }
     }

@@ -17,12 +17,14 @@ public enum ReleasePhase {
     /** The whole release rolls back. */
     BACK_ALL;
 
-    /** The label's value. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Reads a label's value. An unknown one was written by somebody else: it never promotes or rolls back. */
+    /**
+     * Parses a label value. An unknown value comes from another client and maps to {@link #FORWARD}, so it never
+     * triggers a promotion or rollback.
+     */
     public static ReleasePhase of(String label) {
         return Arrays.stream(values())
                 .filter(phase -> phase.label().equals(label))

@@ -30,34 +30,38 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The record of an app's releases in one cluster: a ConfigMap with a line of JSON per event, for people and audit. It
- * holds hashes, sizes, names and times, never manifests or secrets, and no decision rests on it. The newest
+ * The record of an app's releases in one cluster: a ConfigMap with one JSON line per event, for users and audits. It
+ * holds hashes, sizes, names and times, never manifests or secrets, and no decision depends on it. The newest
  * {@value #KEPT} lines are kept.
  *
- * <p>One write at a time: lines that come meanwhile go into the next one. Lines that only say how far the release has
- * come wait for others, so that those of one moment are one write; all others are written at once, with those that
- * wait: votes, answers, pauses, failures. Lines of a failed write are written again after the time that the server asks
- * for, or with growing delays; after a refusal that does not pass by itself, with the next line. What is still missing
- * when the release ends is reported.
+ * <p>Only one write is in flight at a time, and lines added in the meantime go into the next. Progress lines are
+ * buffered so that several share one write. All other lines, such as votes, command responses, pauses and failures, are
+ * written immediately along with the buffer. A failed write is retried after the server's Retry-After or with backoff;
+ * after a permanent error, it is retried with the next line. Lines still unwritten when the release ends are reported.
  *
- * <p>Threads: everything happens on the release's own executor.
+ * <p>Confined to the release's executor.
  */
 public final class ReleaseRecord {
-    /** Lines kept; at some 400 characters each far below the 1 MiB of a ConfigMap. */
+    /**
+     * The maximum number of lines. At about 400 characters each, they stay far below the 1 MiB limit of a ConfigMap.
+     */
     static final int KEPT = 500;
 
     public static final String EVENTS = "events.jsonl";
-    /** What the newest release was asked for, see {@link ReleaseSpecJson}. */
+    /** The key for the specification of the newest release; see {@link ReleaseSpecJson}. */
     public static final String REQUEST = "request.json";
 
-    /** Characters kept, of the 1 MiB that a ConfigMap holds: votes make longer lines than events. */
+    /**
+     * The maximum total length, within the 1 MiB limit of a ConfigMap. Needed because votes produce longer lines than
+     * other events.
+     */
     private static final int LONGEST = 700_000;
     /**
-     * Longer lines are shortened, so that one cannot push out all others. The longest real ones have some 50,000
+     * Longer lines are shortened, so that one line cannot push out all others. The longest real lines have about 50,000
      * characters.
      */
     private static final int LONGEST_LINE = 100_000;
-    /** What the labels in the cluster say too: these lines may wait. */
+    /** Events that the cluster's labels also reflect, so their lines may be buffered. */
     private static final Set<ReleaseEvent.Kind> PROGRESS = EnumSet.of(
             ReleaseEvent.Kind.CLUSTER_STARTED,
             ReleaseEvent.Kind.BATCH_STARTED,
@@ -80,13 +84,13 @@ public final class ReleaseRecord {
     private final Consumer<String> problem;
     private final ArrayDeque<String> waiting = new ArrayDeque<>();
     private final List<CompletableFuture<Void>> flushes = new ArrayList<>();
-    /** How many of the waiting lines are being written now: the oldest ones. */
+    /** The number of pending lines, the oldest ones, that are in the current write. */
     private int writing;
     /** Whether the last write may have succeeded although it was reported as failed. */
     private boolean uncertain;
 
     private boolean sleeps;
-    /** Whether a line waits that is to be written at once. */
+    /** Whether a pending line must be written immediately. */
     private boolean urgent;
 
     private boolean gathers;
@@ -96,8 +100,8 @@ public final class ReleaseRecord {
     private Set<String> back = Set.of();
 
     /**
-     * @param beside what is kept beside the lines, by key; other keys in the ConfigMap stay
-     * @param problem is called with a sentence about what could not be written
+     * @param beside additional ConfigMap entries; other existing keys are preserved
+     * @param problem receives a message about lines that could not be written
      */
     public ReleaseRecord(
             Cluster cluster, ReleaseSpec spec, Map<String, String> beside, Pace pace, Consumer<String> problem) {
@@ -111,7 +115,7 @@ public final class ReleaseRecord {
         this.problem = problem;
     }
 
-    /** What schedules the writes. */
+    /** The dependencies for scheduling writes. */
     public record Pace(Scheduler scheduler, Ids ids, Executor serial) {}
 
     /** Whether the record of a cluster has lines of this release; false if there is no record. */
@@ -141,17 +145,22 @@ public final class ReleaseRecord {
                         .orElse(""));
     }
 
-    /** Clusters that the release goes on without; kept from the next line on. */
+    /** Sets the clusters excluded from the release. They are stored with the next line. */
     public void leftOut(List<ExcludedCluster> clusters) {
         leftOut = List.copyOf(clusters);
     }
 
-    /** Clusters that have taken part in the release until it ended: no longer left out, from the next line on. */
+    /**
+     * Sets the clusters that took part in the release until its end. Their exclusions are removed with the next line.
+     */
     public void back(Set<String> clusters) {
         back = Set.copyOf(clusters);
     }
 
-    /** The release has locked the cluster. Until then the record may belong to another release, and lines wait. */
+    /**
+     * Enables writes once the release has locked the cluster. Until then the record may belong to another release, so
+     * lines are buffered.
+     */
     public void open() {
         open = true;
         write();
@@ -185,14 +194,14 @@ public final class ReleaseRecord {
         more.ifPresent(value -> line.set(key, value));
         waiting.add(written(line, key));
         while (waiting.size() > KEPT && writing == 0) {
-            // the record would drop this line anyway
+            // The record would drop this line anyway.
             waiting.remove();
         }
         urgent |= !PROGRESS.contains(event.kind()) || more.isPresent();
         soon();
     }
 
-    /** Writes now what waits for further lines. */
+    /** Writes the buffered lines now. */
     public void hurry() {
         if (waiting.size() > writing) {
             urgent = true;
@@ -202,7 +211,7 @@ public final class ReleaseRecord {
 
     private void soon() {
         if (urgent || !flushes.isEmpty()) {
-            serial.execute(this::write); // with the other lines of this moment
+            serial.execute(this::write); // batched with concurrent lines
         } else if (open && !gathers) {
             gathers = true;
             scheduler.after(
@@ -215,8 +224,8 @@ public final class ReleaseRecord {
     }
 
     /**
-     * Shortens a line that is too long: first the arguments, which repeat the text; then the details go, and the end of
-     * the text.
+     * Serializes a line. If it is too long, first shortens the arguments, which repeat the text, and then drops the
+     * details and truncates the text.
      */
     private static String written(ObjectNode line, String key) {
         int length = line.toString().length();
@@ -239,7 +248,7 @@ public final class ReleaseRecord {
         return text.substring(0, Math.min(text.length(), length));
     }
 
-    /** Completes when everything noted so far is written or given up; never fails. */
+    /** Completes when all lines added so far are written or abandoned. Never fails. */
     public CompletableFuture<Void> flush() {
         CompletableFuture<Void> done = new CompletableFuture<>();
         if (!open) {
@@ -297,7 +306,7 @@ public final class ReleaseRecord {
         settle(cause != null && !sleeps);
     }
 
-    /** Completes {@link #flush} when all is written, or is given up. */
+    /** Completes pending {@link #flush} calls when all lines are written or abandoned. */
     private void settle(boolean givenUp) {
         if (flushes.isEmpty() || !givenUp && !waiting.isEmpty()) {
             return;
@@ -315,7 +324,6 @@ public final class ReleaseRecord {
         return KubeCalls.cause(cluster.name(), "write configmap/" + name + " in " + namespace, failure);
     }
 
-    /** A record without lines. */
     static ConfigMap empty(String namespace, String name) {
         return new ConfigMapBuilder()
                 .withNewMetadata()

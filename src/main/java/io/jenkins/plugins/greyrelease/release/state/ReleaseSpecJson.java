@@ -25,9 +25,9 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * The specification of a release as JSON in its record, so that another process can continue the release. It is used
- * only if its plan hash is the one in the Deployment's label: no decision depends on the record alone. Of a manifest, a
- * configuration and a patch only the hash is kept.
+ * Stores the specification of a release as JSON in its record, so that another process can resume the release. It is
+ * used only if its plan hash matches the Deployment's label, so no decision depends on the record alone. Only the hash
+ * of a manifest, configuration or patch is stored.
  */
 public final class ReleaseSpecJson {
     private static final String CHANGE = "change";
@@ -36,10 +36,10 @@ public final class ReleaseSpecJson {
     private ReleaseSpecJson() {}
 
     /**
-     * What the record is to keep.
+     * Returns the JSON to store in the record.
      *
      * @param plan value of {@link ReleaseLabels#PLAN}
-     * @return empty for a release that only rolls another one back: it does not know the other's specification
+     * @return empty for a release that only rolls another one back, because it does not have the other's specification
      */
     public static Optional<String> of(ReleaseSpec spec, String plan) {
         return Stream.of(spec, spec.inThoseLeft())
@@ -49,7 +49,7 @@ public final class ReleaseSpecJson {
                 .findFirst();
     }
 
-    /** One line of JSON. */
+    /** Serializes the specification as one line of JSON. */
     static String write(ReleaseSpec spec) {
         ObjectNode node = Json.createObjectNode();
         node.put("app", spec.app());
@@ -86,9 +86,9 @@ public final class ReleaseSpecJson {
     }
 
     /**
-     * Reads what {@link #write} wrote; empty if somebody spoiled it, or where the new version was a manifest.
+     * Parses the output of {@link #write}. Returns empty if it is corrupted or the new version was a manifest.
      *
-     * @param plan value of {@link ReleaseLabels#PLAN}, which the request must have
+     * @param plan value of {@link ReleaseLabels#PLAN}, which the request's hash must match
      */
     static Optional<ReleaseSpec> read(String text, String plan) {
         try {
@@ -97,19 +97,19 @@ public final class ReleaseSpecJson {
                             PlanBinding.of(spec).hash())
                     .equals(plan));
         } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {
-            // somebody edited the record: as if it said nothing
+            // Ignore data that was corrupted by a manual edit.
             return Optional.empty();
         }
     }
 
-    /** The same from an app's record, if there is one. */
+    /** Reads the specification from an app's record, if present. */
     public static Optional<ReleaseSpec> in(Optional<ConfigMap> record, String plan) {
         return record.flatMap(each -> Optional.ofNullable(each.getData()))
                 .map(data -> data.get(ReleaseRecord.REQUEST))
                 .flatMap(text -> read(text, plan));
     }
 
-    /** Whether the newest release of a record was asked for this patch. */
+    /** Whether the newest release in a record applied this patch. */
     public static boolean isOf(Optional<ConfigMap> record, Change patch) {
         return PlanBinding.change(patch)
                 .equals(request(record).path(CHANGE).path(PATCH).asText());
@@ -121,12 +121,12 @@ public final class ReleaseSpecJson {
                     .map(data -> data.get(ReleaseRecord.REQUEST))
                     .orElse("{}"));
         } catch (JsonProcessingException e) {
-            // somebody edited the record: as if it said nothing
+            // Ignore data that was corrupted by a manual edit.
             return MissingNode.getInstance();
         }
     }
 
-    /** The clusters that the newest release of a record was asked for; empty if it does not say. */
+    /** Returns the clusters of the newest release in a record, or none if they are not recorded. */
     public static List<String> clusters(ConfigMap record) {
         return texts(request(Optional.of(record)), "clusters");
     }

@@ -9,25 +9,24 @@ import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 
 /**
- * What was agreed for a release in one cluster when it began; does not change while it runs.
+ * The settings of a release in one cluster, fixed when it starts.
  *
  * @param app name of the stable Deployment
- * @param namespace where it lives
- * @param release id of the release
- * @param epoch of the holder
- * @param revert whether this rolls a cluster back in which the release had ended
+ * @param release the release ID
+ * @param epoch the epoch of the owning process
+ * @param revert whether this rolls back a cluster in which the release had finished
  * @param template the new pod template, as the API server admitted it
  * @param planHash first 16 hex digits
- * @param surge whether the canary is extra and stable is left alone until the last batch
- * @param surgeLimits pods above and below the desired number at most
- * @param minReady how long a pod must be ready to count
- * @param maxReplicas the autoscaler's upper bound, {@link Integer#MAX_VALUE} without one
- * @param expects hash of the template that stable has when this release locks it, as preflight saw it or as it was
- *     released; empty: any. If it differs, somebody has changed it, and the release would undo that change
- * @param applied the names of the fields that its manifest has, see {@code LastApplied}; empty if it has none
+ * @param surge whether the canary pods are additional and stable is unchanged until the last batch
+ * @param surgeLimits the maximum number of pods above and below the desired count
+ * @param minReady how long a pod must be ready before it counts
+ * @param maxReplicas the autoscaler's upper bound, or {@link Integer#MAX_VALUE} without one
+ * @param expects the template hash that stable must have when this release locks it, as seen by preflight or as
+ *     released; if empty, any. A mismatch means that another client made a change that the release would undo
+ * @param applied the field names of the release's manifest, see {@code LastApplied}; empty without a manifest
  * @param podLimits as requested; {@code surge} and {@code surgeLimits} are the values resolved for this cluster
  * @param timing as requested; {@code minReady} is the value resolved for this cluster
- * @param failures what a failure or an abort leads to
+ * @param failures the reaction to a failure or an abort
  * @param traffic which requests go to the new version
  */
 public record RolloutTerms(
@@ -49,10 +48,10 @@ public record RolloutTerms(
         FailurePolicy failures,
         TrafficPolicy traffic) {
 
-    /** Who drives a release: its id, and the number of its process. */
+    /** The owner of a release: the release ID and the epoch of its process. */
     public record Holder(String release, int epoch) {}
 
-    /** How long pods may take until a slice has failed. */
+    /** How long pods may take before a slice fails. */
     public Duration progressDeadline() {
         return timing.progressDeadline();
     }
@@ -63,9 +62,10 @@ public record RolloutTerms(
     }
 
     /**
-     * {@code new} or {@code old}, for messages: in a cluster that is rolled back, the wanted template is the old one.
+     * Returns {@code new} or {@code old}, for messages. In a cluster that is being reverted, the target template is the
+     * old one.
      *
-     * @param wanted whether it is the one with {@link #template}
+     * @param wanted whether to name the version with {@link #template}
      */
     public Message version(boolean wanted) {
         return wanted == revert ? Message.of("status.old", "old") : Message.of("status.new", "new");

@@ -1,29 +1,30 @@
 package io.jenkins.plugins.greyrelease.release.state;
 
 /**
- * How far above and below the desired number of pods a release may go, as a rolling update has it: counts, or
- * percentages, which follow the desired number when that changes on the way.
+ * Limits how far a release may go above and below the desired pod count, as in a rolling update. Each limit is a count,
+ * or a percentage that follows changes of the desired count.
  *
- * <p>A percentage of maxSurge rounds up, of maxUnavailable down (ResolveFenceposts in Kubernetes'
- * deployment_util.go). Example: 25 % and 25 % of 10 pods are 3 above and 2 below. Where both come to 0, no pod could
- * ever be replaced: Kubernetes then lets one pod be unavailable; here one is extra, since capacity comes first.
+ * <p>A percentage rounds up for maxSurge and down for maxUnavailable (ResolveFenceposts in Kubernetes'
+ * deployment_util.go). For example, 25 % and 25 % of 10 pods are 3 above and 2 below. If both resolve to 0, no pod
+ * could ever be replaced. Kubernetes then allows one unavailable pod; this class allows one extra pod, because capacity
+ * takes priority.
  *
  * @param maxSurge such as {@code 2} or {@code 25%}
- * @param maxUnavailable likewise
+ * @param maxUnavailable such as {@code 2} or {@code 25%}
  */
 public record SurgeLimits(String maxSurge, String maxUnavailable) {
-    /** Pods above {@code desired} at most, 0 or more. */
+    /** Returns the maximum number of pods above {@code desired}. */
     public int surge(int desired) {
         int surge = resolve(maxSurge, desired, true);
         return surge == 0 && unavailable(desired) == 0 ? 1 : surge;
     }
 
-    /** Pods below {@code desired} at most, 0 or more. */
+    /** Returns the maximum number of pods below {@code desired}. */
     public int unavailable(int desired) {
         return resolve(maxUnavailable, desired, false);
     }
 
-    /** Whether both limits come to 0 for this number of pods, so that no pod could be replaced. */
+    /** Whether both limits resolve to 0 for this pod count, so that no pod could be replaced. */
     public boolean standStill(int desired) {
         return desired > 0 && resolve(maxSurge, desired, true) == 0 && unavailable(desired) == 0;
     }

@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.WeakHashMap;
 
 /**
- * Whether two pod templates are the same, as Kubernetes' deployment controller sees it (EqualIgnoreHash in
- * deployment_util.go): the label {@code pod-template-hash} aside, absent and empty lists and maps alike, quantities by
- * their value.
+ * Hashes and compares pod templates as the Kubernetes deployment controller does (EqualIgnoreHash in
+ * deployment_util.go). The label {@code pod-template-hash} is ignored, absent lists and maps equal empty ones, and
+ * quantities are compared by value.
  */
 public final class TemplateHash {
     /** The label that the deployment controller adds to ReplicaSets and pods. */
@@ -30,21 +30,21 @@ public final class TemplateHash {
     private static final Set<String> SINGLE_QUANTITIES = Set.of("sizeLimit", "divisor");
 
     /**
-     * Caches the canonical form: every decision compares the same few templates, and writing one as JSON costs a
-     * hundred times what hashing it does. Weak keys: an entry goes with its template. Templates are never changed in
-     * place.
+     * Caches the canonical form, because every decision compares the same few templates and serializing one costs a
+     * hundred times as much as hashing it. Weak keys let an entry be collected with its template. Templates are never
+     * modified in place.
      */
     private static final Map<PodTemplateSpec, Canonical> KNOWN = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** The same by the very object: to look up an equal one means to hash every field of the template. */
+    /** An identity-keyed cache in front of the equality-keyed one, whose lookup hashes every field of the template. */
     private static final Map<PodTemplateSpec, Canonical> SEEN =
             new MapMaker().weakKeys().makeMap();
 
     /**
      * The canonical form of a template.
      *
-     * @param before the hash that format 1 made of the same text
-     * @param misread the hash that it made of the template as it had read it from a cluster
+     * @param before the format 1 hash of the same text
+     * @param misread the format 1 hash of the template when read from a cluster, with misread file modes
      */
     private record Canonical(String text, String hash, String before, String misread) {}
 
@@ -52,19 +52,19 @@ public final class TemplateHash {
 
     private TemplateHash() {}
 
-    /** First 16 hex digits of the SHA-256 of the template's canonical form; fit for a label value. */
+    /** Returns the first 16 hex digits of the SHA-256 of the template's canonical form, for use as a label value. */
     public static String of(PodTemplateSpec template) {
         return known(template).hash();
     }
 
-    /** The hash that format 1 made of a template with the same text, such as one from a manifest. */
+    /** Returns the format 1 hash of a template with the same text, such as one from a manifest. */
     static String before(PodTemplateSpec template) {
         return known(template).before();
     }
 
     /**
-     * Whether a label holds the hash of this template. An earlier version hashed templates as it had misread them: a
-     * template counts as changed only if that hash differs too.
+     * Whether a label holds the hash of this template. Format 1 hashed templates with misread file modes, so that hash
+     * matches too.
      *
      * @param label value of {@link ReleaseLabels#TEMPLATE}, {@link ReleaseLabels#TARGET} or
      *     {@link ReleaseLabels#ORIGIN}
@@ -74,7 +74,7 @@ public final class TemplateHash {
         return label.equals(known.hash()) || label.equals(known.misread());
     }
 
-    /** Whether both templates make the same pods. */
+    /** Whether both templates produce the same pods. */
     public static boolean same(PodTemplateSpec one, PodTemplateSpec other) {
         return one == other || known(one).text().equals(known(other).text());
     }
@@ -88,15 +88,15 @@ public final class TemplateHash {
         return seen;
     }
 
-    /** From the cache; two threads may compute the same entry. */
+    /** Uses the equality-keyed cache. Two threads may compute the same entry. */
     private static Canonical equalOne(PodTemplateSpec template) {
         Canonical known = KNOWN.get(template);
         if (known == null) {
             JsonNode tree = canonical(template);
             String text = tree.toString();
             String before = sha256(text);
-            // This mode may be a misread one. If its owner repairs it, the hash must differ, so that the repair is not
-            // taken for our own write.
+            // A file mode may have been misread. If a user repairs it, the hash must change, so that the repair is not
+            // mistaken for the release's own write.
             String hash = FileModes.mayBeMisread(tree) ? sha256(text + READ_RIGHT) : before;
             known = new Canonical(
                     text, hash, before, sha256(FileModes.misread(tree).toString()));
@@ -162,7 +162,7 @@ public final class TemplateHash {
                     .stripTrailingZeros()
                     .toPlainString());
         } catch (IllegalArgumentException e) {
-            // Not a quantity after all, such as an annotation of that name: compared as it stands.
+            // Not a quantity, for example an annotation of that name, so compare it literally.
             return value;
         }
     }

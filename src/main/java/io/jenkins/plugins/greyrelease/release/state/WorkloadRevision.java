@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * An entry in the history of a workload.
  *
- * @param object stores the entry, for example a ReplicaSet
+ * @param object the object that stores the entry, such as a ReplicaSet
  * @param number the revision number; 0 if it has none
  */
 public record WorkloadRevision(HasMetadata object, long number, PodTemplateSpec template) {

@@ -20,7 +20,7 @@ public final class Workloads {
                 .isPresent();
     }
 
-    /** The owner that controls an object. */
+    /** Returns the controller owner reference of an object. */
     public static Optional<OwnerReference> controller(ObjectMeta meta) {
         for (OwnerReference owner : meta.getOwnerReferences()) {
             if (Boolean.TRUE.equals(owner.getController())) {
@@ -30,7 +30,6 @@ public final class Workloads {
         return Optional.empty();
     }
 
-    /** An annotation's value. */
     public static Optional<String> annotation(HasMetadata object, String key) {
         Map<String, String> annotations = object.getMetadata().getAnnotations();
         return annotations == null ? Optional.empty() : Optional.ofNullable(annotations.get(key));
@@ -45,19 +44,19 @@ public final class Workloads {
         return Boolean.TRUE.equals(WorkloadFields.spec(workload, "paused"));
     }
 
-    /** Whether a release made this workload for its new version. */
+    /** Whether a release created this workload for its new version. */
     public static boolean isCanary(HasMetadata workload) {
         return label(workload, ReleaseLabels.TRACK).equals("canary");
     }
 
-    /** The name of the app whose pods it has: a canary belongs to the workload that is released. */
+    /** Returns the app's name. For a canary, that is the name of the stable workload. */
     public static String app(HasMetadata workload) {
         String name = workload.getMetadata().getName();
         String tail = "-" + label(workload, ReleaseLabels.RELEASE);
         return isCanary(workload) && name.endsWith(tail) ? name.substring(0, name.length() - tail.length()) : name;
     }
 
-    /** A label's value; empty if it is not there. */
+    /** Returns a label's value, or an empty string if it is absent. */
     public static String label(HasMetadata object, String key) {
         Map<String, String> labels = object.getMetadata().getLabels();
         return labels == null ? "" : labels.getOrDefault(key, "");
@@ -69,28 +68,28 @@ public final class Workloads {
         return !holder.isEmpty() && !holder.equals(release);
     }
 
-    /** Whether the labels of the stable workload say that the release rolls back in all clusters. */
+    /** Whether the labels of the stable workload record a rollback in all clusters. */
     public static boolean rollsBackEverywhere(HasMetadata stable) {
         return ReleasePhase.of(label(stable, ReleaseLabels.PHASE)) == ReleasePhase.BACK_ALL
                 || label(stable, ReleaseLabels.MODE).equals("revert");
     }
 
-    /** A label's value as a number; {@code otherwise} if it is not there or not a number. */
+    /** Returns a label's value as a number, or {@code otherwise} if it is absent or not a number. */
     public static int number(HasMetadata workload, String key, int otherwise) {
         String value = label(workload, key);
         if (value.isEmpty()) {
-            // Every decision asks for labels that are mostly not there, and an exception costs more than the decision.
+            // Every decision reads labels that are usually absent, and an exception would cost more than the decision.
             return otherwise;
         }
         try {
             return Integer.parseInt(value);
         } catch (NumberFormatException e) {
-            // Somebody edited our label: as if it were not there.
+            // Treat a corrupted label as absent.
             return otherwise;
         }
     }
 
-    /** Pods the app wants, from the stable workload alone; negative if somebody edited the label. */
+    /** Returns the desired pod count from the stable workload alone; negative if the label is missing or corrupted. */
     public static int desired(HasMetadata stable, RolloutTerms terms) {
         return stableIsDesired(stable, terms) ? replicas(stable) : number(stable, ReleaseLabels.DESIRED, -1);
     }
@@ -100,7 +99,7 @@ public final class Workloads {
         return terms.surge() && FinishStep.of(label(stable, ReleaseLabels.STEP)) == FinishStep.NONE;
     }
 
-    /** Pods the app wants, from the labels; if somebody edited them all, the sum of {@code spec.replicas}. */
+    /** Returns the desired pod count from the labels, or the sum of {@code spec.replicas} if none of them is valid. */
     public static int desired(HasMetadata stable, Optional<? extends HasMetadata> canary) {
         int together = replicas(stable) + canary.map(Workloads::replicas).orElse(0);
         int noted = canary.map(each -> number(each, ReleaseLabels.DESIRED, together))
@@ -113,7 +112,7 @@ public final class Workloads {
         return annotation(revision, ReleaseLabels.PARKED).isPresent();
     }
 
-    /** {@code workload/cart}. */
+    /** Returns the kind and name, such as {@code deployment/cart}. */
     public static String named(HasMetadata object) {
         return object.getKind().toLowerCase(Locale.ROOT) + "/"
                 + object.getMetadata().getName();

@@ -1,5 +1,5 @@
 /**
- * What a release keeps in its clusters, and nowhere else: labels, the record, hashes of pod templates, commands of
- * operators. The next process reads it after one has died, and so do other versions of this program.
+ * The state that a release stores in its clusters and nowhere else: labels, the record, pod template hashes and
+ * operator commands. It is read by the next process after a crash, and by other versions of this program.
  */
 package io.jenkins.plugins.greyrelease.release.state;

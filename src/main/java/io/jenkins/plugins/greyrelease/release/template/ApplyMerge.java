@@ -12,13 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Merges a pod template as {@code kubectl apply} does: sets what the file says, removes what was applied before and is
- * no longer in the file, and leaves everything else as it is (CreateThreeWayMergePatch and StrategicMergePatch in
+ * Merges a pod template as {@code kubectl apply} does: sets the fields in the file, removes previously applied fields
+ * that are no longer in the file, and keeps everything else (CreateThreeWayMergePatch and StrategicMergePatch in
  * apimachinery's strategicpatch). Pure.
  *
- * <p>One difference: in some lists the key of Kubernetes' merge is not unique, such as the number of a port that is
- * open for TCP and UDP. {@code kubectl} mixes such items up when the list changes; here the file's items are taken as
- * they are.
+ * <p>There is one difference. In some lists the merge key is not unique, such as a port number that is open for both
+ * TCP and UDP. {@code kubectl} mixes up such items when the list changes; this class takes the file's items unchanged.
  */
 final class ApplyMerge {
     /** The lists of a pod template that merge, each with the key of its items ({@code patchMergeKey} in core/v1). */
@@ -39,7 +38,7 @@ final class ApplyMerge {
             Map.entry("ownerReferences", "uid"));
 
     /**
-     * Lists whose items have one of several types: when the type changes, the fields of the old type go
+     * Lists whose items are unions. When an item's type changes, the fields of the old type are removed
      * ({@code retainKeys}).
      */
     private static final Set<String> ONE_OF = Set.of("volumes", "resourceClaims");
@@ -53,7 +52,7 @@ final class ApplyMerge {
         return KEYS.containsKey(list);
     }
 
-    /** Whether the items of this list merge, and each of them has a key of its own. */
+    /** Whether the items of this list merge and have unique keys. */
     static boolean hasKeys(String name, JsonNode list) {
         return merges(name) && unique(name, list);
     }
@@ -64,11 +63,11 @@ final class ApplyMerge {
     }
 
     /**
-     * The merged template.
+     * Returns the merged template.
      *
-     * @param before what was applied before; only its names count, not its values
-     * @param file what is applied now
-     * @param now what is there
+     * @param before the previously applied template; only its field names matter
+     * @param file the template being applied
+     * @param now the live template
      */
     static ObjectNode of(JsonNode before, JsonNode file, JsonNode now) {
         ObjectNode merged = JSON.objectNode();
@@ -110,8 +109,8 @@ final class ApplyMerge {
     }
 
     /**
-     * The file's items in the file's order; items of others keep their place before the item that follows them now
-     * (mergeSortedSlice). As the API server does, new items take the places of removed ones at the end of the list.
+     * Orders the file's items as in the file. Items added by other clients stay before the item that currently follows
+     * them (mergeSortedSlice). As in the API server, new items take the places of removed ones at the end of the list.
      */
     private static ArrayNode ordered(String name, List<JsonNode> others, List<JsonNode> wanted, JsonNode there) {
         List<String> now = keys(name, there);
@@ -135,7 +134,7 @@ final class ApplyMerge {
         return list;
     }
 
-    /** The items that others added. */
+    /** Returns the items that other clients added. */
     private static List<JsonNode> others(String name, JsonNode before, JsonNode file, JsonNode now) {
         List<JsonNode> others = new ArrayList<>();
         for (JsonNode item : now) {
@@ -171,7 +170,7 @@ final class ApplyMerge {
         return Optional.empty();
     }
 
-    /** What tells an item from the others of its list. */
+    /** Returns the merge key of an item. */
     static String key(String name, JsonNode item) {
         return item.path(KEYS.get(name)).asText();
     }

@@ -10,12 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Mounts the configuration of an app where its pod template does not: in the containers that run the app's image, or in
- * one that is named. A volume that an earlier release made is used again, and a ConfigMap that is mounted at that path
- * makes room. Works on JSON.
+ * Mounts an app's configuration if its pod template does not, either in the containers that run the app's image or in a
+ * named container. Reuses a volume that an earlier release created, and replaces a ConfigMap that is mounted at the
+ * same path. Works on JSON.
  */
 final class ConfigMount {
-    /** The name of the volume. */
     static final String VOLUME = "released-config";
 
     private static final String NAME = "name";
@@ -27,7 +26,7 @@ final class ConfigMount {
     private final String image;
     private final Problems problems;
 
-    /** @param image that the app runs */
+    /** @param image the image that the app runs */
     ConfigMount(String path, String app, String image, Problems problems) {
         this.path = path;
         this.app = app;
@@ -35,7 +34,7 @@ final class ConfigMount {
         this.problems = problems;
     }
 
-    /** Changes the template; its volume has the plain name of the configuration afterwards. */
+    /** Modifies the template in place. Its volume then references the plain name of the configuration. */
     void into(ObjectNode template, Configuration.Place place) {
         ObjectNode pod = (ObjectNode) template.path("spec");
         List<ObjectNode> containers = containers(pod, place.container());
@@ -56,7 +55,7 @@ final class ConfigMount {
                 .toList();
     }
 
-    /** Takes away the mounts that earlier releases made at other paths. */
+    /** Removes the mounts that earlier releases created at other paths. */
     private void moved(ObjectNode pod) {
         for (String list : List.of("containers", "initContainers")) {
             for (JsonNode container : pod.path(list)) {

@@ -17,19 +17,19 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The ConfigMaps that a pod template names, in volumes and variables. A release puts the name of its configuration
- * where the template names the app's configuration: by its plain name, as people write it, or by that of an earlier
- * release. Pure.
+ * Finds and rewrites the ConfigMap references in a pod template's volumes and environment variables. A release
+ * substitutes its own ConfigMap wherever the template references the app's configuration, either by the plain name that
+ * users write or by the name from an earlier release. Pure.
  */
 public final class ConfigReferences {
-    /** The fields of a pod that hold the name of a ConfigMap, with what is read of it. */
+    /** The pod fields that hold a ConfigMap reference and its selected keys. */
     private static final Set<String> SOURCES = Set.of("configMap", "configMapRef", "configMapKeyRef");
 
     private static final String NAME = "name";
 
     private ConfigReferences() {}
 
-    /** The names of all ConfigMaps that the template names. */
+    /** Returns the names of all ConfigMaps that the template references. */
     public static Set<String> names(PodTemplateSpec template) {
         Set<String> names = new TreeSet<>();
         found(Json.valueToTree(template), any -> true)
@@ -37,7 +37,7 @@ public final class ConfigReferences {
         return names;
     }
 
-    /** Those that a configuration takes the place of. */
+    /** Returns the names of the ConfigMaps that a configuration replaces. */
     public static List<String> replaced(PodTemplateSpec template, Configuration config, String app) {
         Predicate<String> own = own(config.place(), app);
         return names(template).stream().filter(own).toList();
@@ -62,9 +62,9 @@ public final class ConfigReferences {
     }
 
     /**
-     * The template with the new configuration.
+     * Returns the template with the new configuration.
      *
-     * @param problems gets a line for each reason why pods would not read it, or not start with it
+     * @param problems receives each reason why the pods would not read the configuration or would not start
      * @return empty if problems were added
      */
     static Optional<PodTemplateSpec> with(
@@ -92,8 +92,8 @@ public final class ConfigReferences {
     }
 
     /**
-     * The template of a manifest that comes without configuration: where it has the plain name, the configuration that
-     * runs stays.
+     * Keeps the running configuration for a manifest that is released without one, by substituting it for the plain
+     * name.
      */
     static PodTemplateSpec keeping(PodTemplateSpec running, PodTemplateSpec wanted, String app) {
         List<String> released = names(running).stream()
@@ -114,7 +114,7 @@ public final class ConfigReferences {
                 || place.replaces().filter(name::equals).isPresent();
     }
 
-    /** Files that a pod cannot start without. */
+    /** Reports required files that the configuration lacks. */
     private static void keys(ObjectNode source, Configuration config, Problems problems) {
         if (source.path("optional").asBoolean()) {
             return;

@@ -21,22 +21,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Finds the registry from which each cluster pulls an image. An image of a configured registry that is named by digest
- * is the same image in every registry that has it, so a cluster pulls it from the registry of its own data centre:
- * under the same path, by the same digest. Any other image is pulled as it is written, and so are all images in a data
- * centre without a registry.
+ * Finds the registry from which each cluster pulls an image. An image from a configured registry that is pinned by
+ * digest is identical in every registry that has it. A cluster therefore pulls it from the registry of its own data
+ * centre, with the same path and digest. Any other image is pulled as written, as are all images in a data centre
+ * without a registry.
  *
  * <p>Example: {@code harbor.test/shop/cart:2@sha256:ab…} is {@code harbor.gd9/shop/cart:2@sha256:ab…} in a cluster of
  * gd9.
  *
- * <p>A release does not begin if a registry lacks an image, or does not answer. One exception: if the app ran the image
- * before, a registry that does not answer only causes a warning. People often roll back while more than the app is
- * broken, and nodes may still have the image.
+ * <p>A release does not start if a registry lacks an image or is unreachable. However, if the app ran the image before,
+ * an unreachable registry causes only a warning. Rollbacks often happen during wider outages, and nodes may still have
+ * the image.
  *
- * <p>Thread-safe. Each registry is asked about an image once; create a new instance to ask again.
+ * <p>Thread-safe. Each registry is queried once per image; create a new instance to query again.
  */
 public final class ImageSources {
-    /** How long to wait for an answer about an image that ran before: a rollback is urgent. */
+    /** The timeout for checking an image that ran before. It is short because a rollback is urgent. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final Registries registries;
@@ -49,10 +49,10 @@ public final class ImageSources {
     }
 
     /**
-     * The registries' answers about the images of a template.
+     * The result of checking a template's images in the registries.
      *
-     * @param lacks every reason why the new pods could not get theirs
-     * @param unproven what could not be checked and does not stop the release, because the image ran before
+     * @param lacks the reasons why the new pods could not pull their images
+     * @param unproven warnings for images that could not be checked but ran before, which do not stop the release
      */
     public record Answer(List<String> lacks, List<String> unproven) {
         static final Answer GOOD = new Answer(List.of(), List.of());
@@ -70,14 +70,15 @@ public final class ImageSources {
             return Stream.concat(some.stream(), more.stream()).toList();
         }
 
-        /** The answer for an image that did not run before: what could not be checked is a problem too. */
+        /** Turns the warnings into problems, for an image that has not run before. */
         private Answer held() {
             return new Answer(joined(lacks, unproven), List.of());
         }
     }
 
     /**
-     * The specification with the image references of this cluster. Plan and hash are still those of the original one.
+     * Returns the specification with this cluster's image references. The plan and its hash are still based on the
+     * original.
      */
     public ReleaseSpec in(ClusterSpec cluster, ReleaseSpec spec) {
         return spec.with(spec.change().withImages(image -> reference(cluster, image)));
@@ -94,10 +95,7 @@ public final class ImageSources {
                 .orElse(image);
     }
 
-    /**
-     * Why the cluster's registry for these images is unknown: the address configured for its data centre is not valid.
-     * Empty: it is known.
-     */
+    /** Returns a problem if the registry of the cluster's data centre has an invalid URL, and otherwise empty. */
     public Optional<String> unknown(ClusterSpec cluster, ReleaseSpec spec) {
         return spec.change().images().stream()
                 .flatMap(image -> configured(image).stream())
@@ -110,8 +108,8 @@ public final class ImageSources {
     }
 
     /**
-     * The registry of the cluster's data centre: the one that the image names, if it serves that data centre, else the
-     * first one.
+     * Returns the registry of the cluster's data centre: the image's own registry if it serves that data centre, and
+     * otherwise the first that does.
      */
     private Optional<RegistrySpec> of(ClusterSpec cluster, ImageRef written) {
         if (cluster.idc().isEmpty()) {
@@ -131,12 +129,11 @@ public final class ImageSources {
     }
 
     /**
-     * Asks the registries whether they have the images that a cluster does not run yet.
+     * Checks that the registries have the images that a cluster does not run yet. Never fails.
      *
-     * @param wanted the new template as it is in the cluster, see {@link #in}
-     * @param runs the template of now
-     * @param before images that ran there at some time
-     * @return never fails
+     * @param wanted the new template with the cluster's references, see {@link #in}
+     * @param runs the current template
+     * @param before images that have run in the cluster before
      */
     public CompletableFuture<Answer> of(PodTemplateSpec wanted, PodTemplateSpec runs, Set<String> before) {
         List<String> known = PodImages.of(runs);
@@ -153,7 +150,10 @@ public final class ImageSources {
         return all;
     }
 
-    /** Why pods of a template could not get their images, none of which needs to be on any node. Never fails. */
+    /**
+     * Returns why the pods of a template could not pull their images, assuming that no node has them cached. Never
+     * fails.
+     */
     public CompletableFuture<List<String>> lacks(PodTemplateSpec template) {
         PodTemplateSpec nothing =
                 new PodTemplateSpecBuilder().withNewSpec().endSpec().build();

@@ -19,13 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The pod template that was applied last. {@code kubectl apply} keeps it in an annotation on the Deployment. A release
- * does not change that annotation: it writes the names of its manifest's fields to the new ReplicaSet, together with a
- * hash of the annotation at that time. As long as the annotation stays the same, the release was the last to apply.
- * Pure.
+ * The last applied pod template. {@code kubectl apply} stores it in an annotation on the Deployment. A release does not
+ * change that annotation. Instead, it writes its manifest's field names to the new ReplicaSet, together with a hash of
+ * the annotation at that time. As long as the annotation is unchanged, the release was the last to apply. Pure.
  */
 public final class LastApplied {
-    /** What {@code kubectl apply} keeps on the object: the file as it was applied. */
+    /** The annotation in which {@code kubectl apply} stores the applied file. */
     static final String ANNOTATION = "kubectl.kubernetes.io/last-applied-configuration";
 
     private static final String AFTER = "after";
@@ -34,8 +33,8 @@ public final class LastApplied {
     private LastApplied() {}
 
     /**
-     * The template, without fields if nothing was applied; empty if the annotation cannot be read, which is added to
-     * the problems.
+     * Returns the last applied template, which has no fields if nothing was applied. Returns empty and adds a problem
+     * if the annotation cannot be parsed.
      *
      * @param owned the workload's revisions
      */
@@ -70,10 +69,10 @@ public final class LastApplied {
     }
 
     /**
-     * The annotation for a new ReplicaSet: the fields that this release applies, or else the annotation of the newest
-     * earlier one.
+     * Returns the annotation for a new ReplicaSet: the fields that this release applies, or else the annotation of the
+     * newest earlier ReplicaSet.
      *
-     * @param names as {@link #names(Change)} gives them
+     * @param names the result of {@link #names(Change)}
      */
     public static Optional<String> note(String names, HasMetadata stable, Collection<WorkloadRevision> before) {
         return names.isEmpty()
@@ -98,7 +97,7 @@ public final class LastApplied {
         return annotations == null ? "" : annotations.getOrDefault(ANNOTATION, "");
     }
 
-    /** Keeps only names and merge keys: other values may be secrets. */
+    /** Keeps only names and merge keys, because other values may be secrets. */
     private static JsonNode names(String list, JsonNode value) {
         if (value.isObject()) {
             ObjectNode names = Json.createObjectNode();
@@ -122,7 +121,7 @@ public final class LastApplied {
         try {
             return Optional.of(object(Json.readTree(text)));
         } catch (JsonProcessingException e) {
-            // somebody edited it: the caller decides what that means
+            // The annotation is corrupted. The caller decides how to handle that.
             return Optional.empty();
         }
     }

@@ -22,9 +22,9 @@ public final class NewImage {
     private NewImage() {}
 
     /**
-     * The template with the new image.
+     * Returns the template with the new image.
      *
-     * @param problems gets a line if it is not clear which containers are meant
+     * @param problems receives a problem if the target containers are ambiguous
      * @return empty if problems were added
      */
     static Optional<PodTemplateSpec> in(PodTemplateSpec template, Change.Image change, Problems problems) {
@@ -36,7 +36,7 @@ public final class NewImage {
                 .map(own -> with(template, change.image(), each -> sameImage(each.getImage(), own.getImage())));
     }
 
-    /** As format 1 did it: in one container only, whatever the others run. */
+    /** Changes only one container, regardless of the others' images, as format 1 did. */
     public static Optional<PodTemplateSpec> inOne(PodTemplateSpec template, Change.Image change) {
         Problems unsaid = new Problems();
         return change.container()
@@ -60,7 +60,7 @@ public final class NewImage {
         return Optional.of(with(template, image, each -> each.getName().equals(name)));
     }
 
-    /** The container that the image is for; others that run the same one change with it. */
+    /** Finds the container that the image is meant for. Others that run the same image change with it. */
     private static Optional<Container> own(PodSpec pod, String image, Problems problems) {
         List<Container> containers = pod.getContainers();
         List<Container> same = sameRepository(containers, image);
@@ -106,7 +106,10 @@ public final class NewImage {
                         .toList();
     }
 
-    /** Whether two references mean one image: a tag with and without its digest does, since people write both. */
+    /**
+     * Whether two references denote the same image. A tag matches with or without its digest, because users write both
+     * forms.
+     */
     private static boolean sameImage(String one, String other) {
         Optional<ImageRef> first = ImageRef.parse(one);
         Optional<ImageRef> second = ImageRef.parse(other);
