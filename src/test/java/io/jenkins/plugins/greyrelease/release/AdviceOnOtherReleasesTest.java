@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What refusals advise that have to do with releases before: it is done, and the release begins. */
+/** Follows the advice in rejections that involve other releases, and verifies that the release then succeeds. */
 class AdviceOnOtherReleasesTest {
     private static final String CLUSTER = "gd9-a";
 

@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** As {@link AdviceTest}, where what is advised concerns names, rights or what leads to the pods. */
+/** Like {@link AdviceTest}, for advice about names, permissions and Services. */
 class AdviceOnSurroundingsTest {
     private static final String CLUSTER = "gd9-a";
 

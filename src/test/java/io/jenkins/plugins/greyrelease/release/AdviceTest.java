@@ -24,7 +24,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a refusal advises is done, word for word where it is a command or an argument; then the release begins. */
+/**
+ * Follows the advice in each rejection, literally if it is a command or an argument, and verifies that the release then
+ * starts.
+ */
 class AdviceTest {
     private static final String CLUSTER = "gd9-a";
     private static final Pattern PATCH =
@@ -32,13 +35,13 @@ class AdviceTest {
     private static final Pattern RESUME = Pattern.compile("kubectl rollout resume deployment/(\\S+) -n ([\\w-]+)");
 
     /**
-     * A refusal.
+     * A rejection scenario.
      *
-     * @param before the app as its owner has it
-     * @param around what else is in the cluster
-     * @param given arguments of the release, beside app, image and batches
-     * @param advice words of the refusal
-     * @param deed does what they say, where that is no argument and no command
+     * @param before customizes the app's Deployment
+     * @param around creates the other objects in the cluster
+     * @param given release arguments in addition to app, image and batches
+     * @param advice text that the rejection must contain
+     * @param deed applies the advice if it is neither an argument nor a command
      */
     private record Refusal(
             String name,
@@ -186,7 +189,7 @@ class AdviceTest {
         return Stream.concat(arguments, ofTheCluster());
     }
 
-    /** What is mended in the cluster, not by arguments. */
+    /** Rejections that are fixed in the cluster rather than with arguments. */
     private static Stream<Refusal> ofTheCluster() {
         return Stream.of(
                 Refusal.of("Recreate", app -> app.editSpec()
@@ -326,7 +329,7 @@ class AdviceTest {
         }
     }
 
-    /** The command that the refusal names, as kubectl sends it. */
+    /** Executes the kubectl command in the rejection message. */
     private static void run(String reason, Rig rig) {
         Matcher patch = PATCH.matcher(reason);
         Matcher resume = RESUME.matcher(reason);

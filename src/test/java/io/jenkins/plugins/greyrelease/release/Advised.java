@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Arguments that a message advises, given to the step as they are written there. */
+/** Passes the arguments that a message advises to the step, exactly as written. */
 final class Advised {
     private static final Pattern ARGUMENT = Pattern.compile("(\\w+): ('[^']*'|[\\w%]+)");
 
     private Advised() {}
 
-    /** Arguments as a Jenkinsfile has them. */
+    /** Parses arguments in Jenkinsfile syntax from a message into {@code given}. */
     static void take(String words, Map<String, Object> given) {
         Matcher argument = ARGUMENT.matcher(words);
         while (argument.find()) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An API server in trouble during a release: gone through, or stood still at with what to do. */
+/** API server failures during a release. The release either completes or waits and reports what to do. */
 class ApiTroubleTest {
     private static final String SICK = "gd9-b";
     private static final FaultEffect UNAUTHORIZED = new FaultEffect.Refuse(Reason.FORBIDDEN, 401, "Unauthorized", null);
@@ -36,7 +36,10 @@ class ApiTroubleTest {
         rig.assertClean(SICK, "cart", "cart:v2", 4);
     }
 
-    /** Half an hour in trouble, told of, with all pods; then healed. */
+    /**
+     * Asserts that the release reports the fault and keeps all pods for half an hour, and completes once the fault is
+     * removed.
+     */
     private void standsStillUntilHealed(Release release, String... words) {
         rig.time.advance(Duration.ofMinutes(30));
         assertThat(release.result()).as(rig::tail).isNotDone();

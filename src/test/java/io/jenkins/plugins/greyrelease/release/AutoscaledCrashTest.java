@@ -19,11 +19,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The process dies at each write from just before the freeze to just after the thaw; the next one finds the HPA so. */
+/**
+ * Kills the process at each write from just before the freeze to just after the thaw. The next process must restore the
+ * HPA.
+ */
 class AutoscaledCrashTest {
     private static final int LONGEST = 60;
 
-    /** Writes that matter from the first one to the HPA on. */
+    /** Matches the relevant writes, starting with the first write to the HPA. */
     private static Predicate<PortCall> aroundTheFreeze() {
         boolean[] frozen = {false};
         return call -> {
@@ -59,7 +62,7 @@ class AutoscaledCrashTest {
                     .isEqualTo(Outcome.RELEASED);
             app.assertScalerAsBefore();
             if (!ended) {
-                // Died after the very last write, its lease is all that is left; other tests see to that.
+                // After a crash at the very last write only the Lease remains, which other tests cover.
                 app.assertEnded("cart:v2");
             }
         }

@@ -14,7 +14,7 @@ import io.jenkins.plugins.greyrelease.simulator.controllers.hpa.LoadTrace;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
-/** One cluster with {@code cart}, six pods, autoscaled, each at 90 of the 100 it should have. */
+/** One cluster with the autoscaled app {@code cart}: six pods, each with a load of 90 against a target of 100. */
 final class AutoscaledRig {
     static final String CLUSTER = "gd9-a";
 
@@ -32,12 +32,11 @@ final class AutoscaledRig {
         this.before = scaler();
     }
 
-    /** With an HPA. */
     static AutoscaledRig of(HorizontalPodAutoscaler hpa) {
         return of(Kind.HPA, hpa, LoadModel.Load.cpu(LoadTrace.constant(540)));
     }
 
-    /** With any autoscaler and the load that it goes by. */
+    /** Creates a rig with any kind of autoscaler and the load that it scales on. */
     static <T extends HasMetadata> AutoscaledRig of(Kind<T> kind, T scaler, LoadModel.Load load) {
         Rig rig = new Rig(7, CLUSTER).app("cart", 6);
         rig.servers.get(CLUSTER).create(Rig.OWNER, kind, scaler);
@@ -53,7 +52,7 @@ final class AutoscaledRig {
         return server.get(Kind.HPA, Rig.NS, "cart");
     }
 
-    /** What the owner does to the HPA. */
+    /** Edits the HPA as the app's owner. */
     void edit(UnaryOperator<HorizontalPodAutoscaler> change) {
         server.update(Rig.OWNER, Kind.HPA, change.apply(hpa()));
     }
@@ -66,14 +65,13 @@ final class AutoscaledRig {
         return Workloads.replicas(stable());
     }
 
-    /** Pods that stable and canary are to have together. */
+    /** Returns the total replicas of stable and canary. */
     int asked() {
         return server.list(Kind.DEPLOYMENT, Rig.NS, null).stream()
                 .mapToInt(Workloads::replicas)
                 .sum();
     }
 
-    /** Pods that are ready. */
     long ready() {
         return server.list(Kind.POD, Rig.NS, null).stream()
                 .filter(PodState::active)
@@ -81,7 +79,7 @@ final class AutoscaledRig {
                 .count();
     }
 
-    /** The load, from now on, times this. */
+    /** Multiplies the load by this factor from now on. */
     void load(double factor) {
         rig.clusters.get(CLUSTER).controllers().load().times(factor, rig.time.elapsed());
     }
@@ -90,7 +88,7 @@ final class AutoscaledRig {
         rig.time.advance(time);
     }
 
-    /** Spec, annotations and labels as before the release. */
+    /** Asserts that the autoscaler's spec, annotations and labels are the same as before the release. */
     void assertScalerAsBefore() {
         HasMetadata now = scaler();
         assertThat(spec(now)).as(rig::tail).isEqualTo(spec(before));
@@ -106,7 +104,7 @@ final class AutoscaledRig {
                 : ((io.fabric8.kubernetes.api.model.GenericKubernetesResource) scaler).get("spec");
     }
 
-    /** All of it has ended on this image, the autoscaler works as before. */
+    /** Asserts that the release has ended on this image and the autoscaler is restored. */
     void assertEnded(String image) {
         assertScalerAsBefore();
         int pods = wanted();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whole releases of an app with a working autoscaler, through the engine. */
+/** End-to-end engine tests for releases of an app with an active autoscaler. */
 class AutoscaledRolloutTest {
 
     private static Specs spec() {
@@ -31,10 +31,10 @@ class AutoscaledRolloutTest {
         return CompletableFuture.completedFuture(new Verdict.Passed());
     }
 
-    /** Pods that stable wants, and those of both that are ready. */
+    /** Stable's replica count, and the ready pods of both versions. */
     private record Size(int stable, long ready) {}
 
-    /** The check of each batch takes ten minutes; the load is three times as high from batch 2 on, until batch 3. */
+    /** Makes each check take ten minutes, and triples the load from batch 2 until batch 3. */
     private static Map<Integer, Size> spikeInBatchTwo(AutoscaledRig app, Verdict last) {
         Map<Integer, Size> sizes = new TreeMap<>();
         app.rig.judge = batch -> {

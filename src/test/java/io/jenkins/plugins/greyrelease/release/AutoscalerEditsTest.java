@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Somebody changes or deletes the autoscaler during a release. */
+/** A user edits or deletes the autoscaler during a release. */
 class AutoscalerEditsTest {
     private final AutoscaledRig app = AutoscaledRig.of(Scalers.hpa("cart", 3, 40));
 
@@ -84,7 +84,7 @@ class AutoscalerEditsTest {
         assertThat(app.wanted()).isEqualTo(6);
     }
 
-    /** What stable's replicas mean was agreed at the start. */
+    /** The meaning of stable's replica count is fixed when the release starts. */
     @Test
     void anotherProcessGoesOnAsAgreedThoughTheAutoscalerIsGone() {
         Release first = start(Capacity.AUTO);

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Batches of all shapes over apps of all sizes, carried out by the engine. */
+/** Runs the engine with different batch sizes on apps of different sizes. */
 class BatchShapesTest {
 
     @Test
@@ -59,7 +59,10 @@ class BatchShapesTest {
         rig.assertClean("gd9-a", "cart", "cart:v1", 3);
     }
 
-    /** How many canary pods there were at each check, of a release that ends well, in the Deployment it began with. */
+    /**
+     * Asserts that a release succeeds and keeps the original Deployment. Returns the number of canary pods at each
+     * check.
+     */
     private static List<Integer> released(int replicas, BatchSize... batches) {
         Rig rig = new Rig(100 + replicas, "gd9-a").app("cart", replicas).settled();
         String uid = rig.stable("gd9-a", "cart").getMetadata().getUid();

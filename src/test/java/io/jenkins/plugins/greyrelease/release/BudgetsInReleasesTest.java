@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Disruption budgets over an app that is being released, and drains that ask them. What else a drain takes away is no
- * write of the release: the invariants watch the release's own.
+ * PodDisruptionBudgets and node drains on an app that is being released. The invariants check only the release's own
+ * writes, not the pods that a drain evicts.
  */
 class BudgetsInReleasesTest {
     private static final String A = "gd9-a";
@@ -68,7 +68,7 @@ class BudgetsInReleasesTest {
                 .toList();
     }
 
-    /** Asks for the eviction of a pod; what refused it. */
+    /** Requests the eviction of a pod, and returns the error if it is rejected. */
     private Optional<KubeException> evict(Pod pod) {
         try {
             rig.servers.get(A).evict(DRAIN, Rig.NS, pod.getMetadata().getName(), DeleteOptions.BACKGROUND);
@@ -163,7 +163,9 @@ class BudgetsInReleasesTest {
                 .toList();
     }
 
-    /** Asks again for all that are left, as {@code kubectl drain} does; whether none is. */
+    /**
+     * Retries the eviction of all remaining pods, as {@code kubectl drain} does, and returns whether the node is empty.
+     */
     private boolean drained(String node) {
         on(node).stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)

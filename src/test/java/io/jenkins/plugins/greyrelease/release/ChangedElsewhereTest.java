@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** An owner changes a cluster's template while the release is at work in another one. */
+/** A user changes the pod template in one cluster while the release is working on another. */
 class ChangedElsewhereTest {
     private static final String A = "gd9-a";
     private static final String B = "gd9-b";

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Configuration has batches, checks and a way back, as images have. */
+/** Configuration is released with batches, checks and rollback, like an image. */
 class ConfigReleaseTest {
     private static final String A = "gd9-a";
     private static final String B = "gd9-b";
@@ -48,7 +48,7 @@ class ConfigReleaseTest {
         return new Change.Configured(Optional.empty(), config(text));
     }
 
-    /** An app that reads the ConfigMap {@code <app>-config}, which its owner has made. */
+    /** Creates an app that reads the user-created ConfigMap {@code <app>-config}. */
     private static Rig reading(Rig rig, String cluster, String app) {
         rig.servers
                 .get(cluster)
@@ -106,7 +106,7 @@ class ConfigReleaseTest {
                 .collect(Collectors.toSet());
     }
 
-    /** What the running pods read, each name once. */
+    /** Returns the names of the ConfigMaps that the running pods read. */
     private static Set<String> read(Rig rig, String cluster, String app) {
         return rig.servers.get(cluster).list(Kind.POD, Rig.NS, null).stream()
                 .filter(pod -> pod.getMetadata().getLabels().get("app").equals(app))
@@ -252,7 +252,7 @@ class ConfigReleaseTest {
                 .contains(config("timeout=2").name("shop"))
                 .contains(config("timeout=5").name("cart"), config("timeout=4").name("cart"))
                 .doesNotContain(config("timeout=2").name("cart"));
-        // the other two are the owner's
+        // ConfigMaps created by the app's owner are kept.
         assertThat(rig.servers.get(A).get(Kind.CONFIG_MAP, Rig.NS, "cart-config"))
                 .isNotNull();
     }
@@ -318,7 +318,7 @@ class ConfigReleaseTest {
                 }
             }
         }
-        // the ConfigMap of the release before goes at the end
+        // One of the writes deletes the previous release's ConfigMap at the end.
         assertThat(writes).as(() -> whole.calls().toString()).isEqualTo(3);
     }
 

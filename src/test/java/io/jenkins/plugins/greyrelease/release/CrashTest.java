@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** The process dies, a new one runs the step again. */
+/** The process dies, and a new process runs the step again. */
 class CrashTest {
 
     @Test

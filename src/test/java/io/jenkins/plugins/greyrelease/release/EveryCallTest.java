@@ -15,9 +15,9 @@ import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
 /**
- * The process is killed before and after each call of a small release. A build kills it after each write and before
- * every tenth of the other calls: what it leaves behind is the same before the next write, whichever call it dies at
- * until then. {@code -Dgrey.everyCall=true} kills it at all of them, before and after.
+ * Kills the process at the API calls of a small release. A normal build kills it after each write and before every
+ * tenth other call, because the cluster state is the same for all calls between two writes.
+ * {@code -Dgrey.everyCall=true} kills it before and after every call.
  */
 class EveryCallTest {
     private static final String A = "gd9-a";
@@ -38,7 +38,7 @@ class EveryCallTest {
     private static void killedAtEveryCall(IntPredicate passes, Outcome outcome, String image) {
         ControllerProcess whole = new ControllerProcess();
         ends(rig(passes), whole, outcome, image);
-        // a release of few writes: one that makes none would be killed nowhere
+        // Guard against a vacuous test: without writes there would be no kill points.
         assertThat(whole.calls().stream().filter(PortCall::write).count()).isGreaterThan(10);
 
         for (int number = 1; number <= whole.calls().size(); number++) {
@@ -68,7 +68,7 @@ class EveryCallTest {
         return rig;
     }
 
-    /** Runs the step in a process with this life, and again in another if it dies. */
+    /** Runs the step in the given process, and again in a new one if it dies. */
     private static void ends(Rig rig, ControllerProcess life, Outcome outcome, String image) {
         ReleaseSpec spec = rig.specs("cart", Rig.pods(1), Rig.rest()).build();
         ReleaseResult result = rig.survived(life, spec);

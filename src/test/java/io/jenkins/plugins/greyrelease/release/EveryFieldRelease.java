@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
-/** Releases a Deployment with every field of the API, goes back, and compares all but the image. */
+/** Releases a Deployment that sets every API field, rolls it back, and compares everything except the image. */
 final class EveryFieldRelease {
     private static final String NEW = "registry.example/new:2";
 
@@ -26,7 +26,7 @@ final class EveryFieldRelease {
     private final LiveScheduler scheduler;
     private final BiConsumer<String, BooleanSupplier> until;
 
-    /** @param until waits for something, which it names, to hold */
+    /** @param until waits until a named condition holds */
     EveryFieldRelease(
             Fleet fleet, String namespace, LiveScheduler scheduler, BiConsumer<String, BooleanSupplier> until) {
         this.fleet = fleet;
@@ -35,7 +35,7 @@ final class EveryFieldRelease {
         this.until = until;
     }
 
-    /** @return how many values the template has */
+    /** @return the number of values in the template */
     int changesNothingElse(int turn) {
         String app = "every" + turn;
         Cluster cluster = fleet.members().get(0).cluster();

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** One of five clusters fails: what becomes of it and of the others. */
+/** Tests the outcome in each cluster when one of five clusters fails. */
 class FailingClusterTest {
     private final Rig rig =
             new Rig(81, "c1", "c2", "c3", "c4", "c5").app("cart", 2).settled();
@@ -110,7 +110,7 @@ class FailingClusterTest {
                 Ended.NEW);
     }
 
-    /** The clusters in the order of their turns. */
+    /** Returns the clusters in the order in which they started. */
     private List<String> order() {
         return rig.log.stream()
                 .filter(line -> line.contains(" CLUSTER_STARTED "))

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import java.util.Map;
 
-/** Objects that tests are made of. */
+/** Kubernetes objects for tests. */
 public final class Fixtures {
     private Fixtures() {}
 

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Which clusters a release goes to, in which portions, and which fleets it refuses. */
+/** Tests how batches are distributed over clusters, and which cluster lists are rejected. */
 class FleetTest {
 
     private static Rig unequal(long seed) {
@@ -139,7 +139,7 @@ class FleetTest {
         assertThat(everything(rig)).isEqualTo(before);
     }
 
-    /** Every object that a release could have made or changed, with its version. */
+    /** Lists every object that a release could have created or changed, with its resourceVersion. */
     private static List<String> everything(Rig rig) {
         List<String> all = new ArrayList<>();
         rig.servers.forEach((cluster, server) -> {

@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The command {@code grey} in a process of its own. */
+/** Runs the command {@code grey} in a separate process. */
 final class GreyProcess {
     private final Process process;
     private final Path said;
     private final List<String> words;
 
-    /** Runs it in this folder. */
+    /** Starts the command in this directory. */
     GreyProcess(Path folder, List<String> words) throws IOException {
         this.words = words;
         said = Files.createTempFile(folder, "grey", ".log");
@@ -24,7 +24,7 @@ final class GreyProcess {
                 .start();
     }
 
-    /** Everything it has said, on both streams. */
+    /** Returns stdout and stderr so far. */
     String said() {
         try {
             return Files.readString(said);
@@ -33,7 +33,7 @@ final class GreyProcess {
         }
     }
 
-    /** Kills it with SIGKILL: it can do nothing about that. */
+    /** Kills the process with SIGKILL, so it cannot clean up. */
     void kill() {
         process.destroyForcibly().onExit().join();
     }

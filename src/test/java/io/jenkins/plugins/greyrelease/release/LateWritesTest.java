@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A process dies while a write is on its way. The write arrives when another process has ended the release. */
+/** A process dies with a write in flight. The write arrives after another process has ended the release. */
 class LateWritesTest {
     private static final String A = "gd9-a";
     private static final String B = "gd9-b";
@@ -71,7 +71,9 @@ class LateWritesTest {
         assertThat(rig.end(rig.start(spec(rig))).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
     }
 
-    /** The next process finds no lock in the second cluster, and a full quota there. Then the lock arrives. */
+    /**
+     * The next process finds no lock and an exhausted quota in the second cluster. Then the late lock write arrives.
+     */
     @ParameterizedTest
     @CsvSource({"false, RELEASED, cart:v2", "true, ROLLED_BACK, cart:v1"})
     void aLockThatArrivesInAClusterThatHasRefusedIsTakenOver(boolean back, Outcome outcome, String endsOn) {
@@ -111,7 +113,7 @@ class LateWritesTest {
         rig.assertClean(B, "cart", endsOn, 2);
     }
 
-    /** The process that died before this write; another one has rolled back as far as it could. */
+    /** Kills a process before the given write, lets another process roll back, and returns the dead process. */
     private static ControllerProcess rolledBackWithout(Rig rig, Predicate<PortCall> writes, int number) {
         ControllerProcess life = new ControllerProcess();
         life.dieAt(writes, number, Moment.BEFORE);

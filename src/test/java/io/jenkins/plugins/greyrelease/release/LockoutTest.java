@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A release that another release has locked out never keeps that release from being resumed or rolled back. */
+/** A locked-out release never prevents the release that holds the lock from being resumed or rolled back. */
 class LockoutTest {
     private final Rig rig = new Rig(7, "a", "b").app("cart", 3).settled();
     private final ControllerProcess winnerProcess = new ControllerProcess();
@@ -180,7 +180,7 @@ class LockoutTest {
         assertClean("cart:v3", "cart:v3");
     }
 
-    /** More seeds: {@code -Dgrey.lockoutSeeds=500}. */
+    /** For more seeds, set {@code -Dgrey.lockoutSeeds=500}. */
     static IntStream seeds() {
         return IntStream.range(0, Integer.getInteger("grey.lockoutSeeds", 12));
     }
@@ -212,7 +212,7 @@ class LockoutTest {
             }
             race.end(release);
         }
-        // The rerun was refused or rolled back if the rival had locked the other cluster.
+        // The rerun was rejected or rolled back if the rival had locked the other cluster.
         assertThat(race.end(race.again(spec)).outcome()).as(race::tail).isEqualTo(Outcome.RELEASED);
         race.settled();
         race.servers.keySet().forEach(cluster -> race.assertClean(cluster, "cart", "cart:v2", 3));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An app with many old ReplicaSets: all of them are parked and put back, side by side, and stay in its history. */
+/** An app with many old ReplicaSets. All of them are parked and restored concurrently, and stay in its history. */
 class LongHistoryTest {
     private static final String A = "gd9-a";
     private static final int OLD = 7;
@@ -29,7 +29,7 @@ class LongHistoryTest {
 
     private final ControllerProcess life = new ControllerProcess();
 
-    /** @param old ReplicaSets of earlier versions, beside the one that runs */
+    /** @param old the number of ReplicaSets in addition to the running one */
     private static Rig rig(int old) {
         Rig rig = new Rig(31, A).app("cart", 3).settled();
         for (int version = 1; version <= old; version++) {

@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.release;
 
-/** Moments of a release at which somebody says something, told from the outside. */
+/** Points in a release at which a test issues a command, recognized by their log lines. */
 enum Moment {
     BEFORE_THE_FIRST_BATCH(""),
     BETWEEN_BATCHES("BATCH_STARTED - batch 2"),
@@ -16,7 +16,7 @@ enum Moment {
         this.words = words;
     }
 
-    /** Runs until then. */
+    /** Runs the rig until this point is reached. */
     void await(Rig rig) {
         rig.until(() -> words.isEmpty()
                 || rig.log.stream()

@@ -23,14 +23,14 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Versions whose pods never come up, whatever the cause: the deadline says why in the cluster's own words, an abort
- * does not wait for it, and the stable pods are the same ones all the while.
+ * Versions whose pods never become ready. Whatever the cause, the deadline reports the reason from Kubernetes, an abort
+ * does not wait for the deadline, and the stable pods are untouched.
  */
 class NeverReadyTest {
     private static final String A = "gd9-a";
     private static final Duration DEADLINE = Duration.ofMinutes(3);
 
-    /** One way to fail. */
+    /** One cause of failure. */
     private record Cause(ClusterSpec.Simulate machines, Deployment app, Specs specs, Consumer<Rig> trouble) {
         static Cause of(Consumer<Rig> trouble) {
             return new Cause(

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Somebody goes on with one batch without waiting for the check of the one before it. */
+/** Tests the command that starts the next batch without waiting for the current check. */
 class NextBatchTest {
     private final Rig rig = new Rig(93, "gd9-a", "gd9-b").app("cart", 4).settled();
-    /** Nobody answers these unless a test does. */
+    /** These verdicts stay pending unless a test completes them. */
     private final List<CompletableFuture<Verdict>> asked = new ArrayList<>();
 
     private Release begin(Spread spread, OnFailure onFailure) {
@@ -45,7 +45,7 @@ class NextBatchTest {
         return answer.join();
     }
 
-    /** A person answers for these batches, which the invariants have to know. */
+    /** Registers with the invariants that a user has permitted batches up to this one. */
     private void permit(int batch) {
         rig.servers.keySet().forEach(cluster -> rig.invariants.permit(cluster, "cart", batch));
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Good and bad versions one after the other: each release begins where the last one ended. */
+/** Releases good and bad versions in succession. Each release starts from the result of the previous one. */
 class NextVersionTest {
     private static final String A = "gd9-a";
     private static final String B = "gd9-b";
@@ -59,7 +59,7 @@ class NextVersionTest {
         clean("cart:v2");
     }
 
-    /** It comes up in the first cluster and never in the second. */
+    /** Makes the image become ready in the first cluster but never in the second. */
     private void bad(String image) {
         rig.images.get(B).set(image, ImageBehaviour.NORMAL.neverReady());
     }
@@ -78,7 +78,7 @@ class NextVersionTest {
         rig.assertClean(B, "cart", image, 3);
     }
 
-    /** As {@code kubectl rollout history} shows it in the second cluster. */
+    /** Returns the history of the second cluster, as {@code kubectl rollout history} shows it. */
     private List<String> history() {
         return rig.servers.get(B).list(Kind.REPLICA_SET, Rig.NS, null).stream()
                 .map(set -> set.getMetadata().getAnnotations().get("deployment.kubernetes.io/revision") + " "

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** People steer a release, at each of its moments. */
+/** Tests operator commands at each point of a release. */
 class OperatorsTest {
 
     private final Rig rig = new Rig(70, "gd9-a", "gd9-b").app("cart", 3).settled();
@@ -71,7 +71,7 @@ class OperatorsTest {
         CompletableFuture<String> paused = release.command(Command.PAUSE, "alice");
         rig.until(paused::isDone);
         if (moment == Moment.IN_THE_HAND_OVER && spread != Spread.SEQUENCE && paused.isCompletedExceptionally()) {
-            // Half-way is no place to stand: where every cluster was in its hand-over, the release has ended.
+            // A hand-over cannot be paused, so the release has ended if every cluster was in its hand-over.
             assertThatThrownBy(paused::join).hasMessageContaining("ended meanwhile: RELEASED");
             return;
         }

@@ -16,8 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * How long a release keeps pods waiting, and what it writes for that, where calls take 2 to 8 ms and nothing goes
- * wrong. Two clusters with ten pods each, and no check takes any time.
+ * Measures the latency and write count of a release when calls take 2 to 8 ms and nothing fails. Uses two clusters with
+ * ten pods each, and instant checks.
  */
 class PaceTest {
     private static final List<String> CLUSTERS = List.of("gd9-a", "gd9-b");
@@ -26,7 +26,7 @@ class PaceTest {
     private final Rig rig =
             new Rig(1, CLUSTERS.toArray(String[]::new)).app("cart", 10).settled();
     private final ControllerProcess process = new ControllerProcess();
-    /** When the first new pod of each batch was made, and when the last one was ready; one after the other. */
+    /** For each batch in order, when its first new pod was created and when its last became ready. */
     private final List<Duration> made = new ArrayList<>();
 
     private final List<Duration> ready = new ArrayList<>();
@@ -73,11 +73,11 @@ class PaceTest {
         for (String cluster : CLUSTERS) {
             List<PortCall> writes = process.calls().stream()
                     .filter(call -> call.write() && call.cluster().equals(cluster))
-                    // each takes more the longer pods take
+                    // Lease renewals are excluded, because their number depends on pod startup time.
                     .filter(call ->
                             !(call.kind().equals(Kind.LEASE) && call.verb().equals("update")))
                     .toList();
-            // two of them for the one old ReplicaSet
+            // Two of the writes are for the single old ReplicaSet.
             assertThat(writes).as(cluster).hasSizeLessThanOrEqualTo(2 + 25);
         }
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A patch of the pod template has batches, checks and a way back, as images have. */
+/** A pod template patch is released with batches, checks and rollback, like an image. */
 class PatchReleaseTest {
     private static final String A = "gd9-a";
     private static final String B = "gd9-b";
@@ -92,7 +92,7 @@ class PatchReleaseTest {
         rig.assertClean(A, "cart", "cart:v2", PODS);
         PodTemplateSpec template = rig.stable(B, "cart").getSpec().getTemplate();
         assertThat(template.getSpec().getTerminationGracePeriodSeconds()).isEqualTo(7);
-        // the next image brings it along, and the patch may go on standing beside it
+        // The next image release keeps the patched value, and may still specify the same patch.
         Change next = new Change.Image(Optional.empty(), "cart:v3");
         assertThat(release(rig, patch(Optional.of(next), "{spec: {terminationGracePeriodSeconds: 7}}"))
                         .outcome())

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What people get to see of a release is what its clusters hold. */
+/** The status snapshot of a release matches the state of its clusters. */
 class PictureTest {
     private final Rig rig = new Rig(90, "gd9-a", "gd9-b").app("cart", 4).settled();
     private final CompletableFuture<Verdict> verdict = new CompletableFuture<>();
@@ -28,7 +28,7 @@ class PictureTest {
         return rig.specs("cart", Rig.pods(1), Rig.rest());
     }
 
-    /** A release whose first check is not answered yet. */
+    /** Starts a release and leaves its first check pending. */
     private Release untilFirstCheck(Specs specs) {
         rig.judge = batch -> rig.checks.size() == 1 ? verdict : CompletableFuture.completedFuture(new Verdict.Passed());
         Release release = start(specs);

@@ -21,10 +21,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What becomes of the pods of a namespace, event by event, as the API server tells it: nothing that happened between
- * two looks is missed, and where the server has forgotten some of it, asking for the history fails.
+ * Records the pod events of a namespace from a watch, so nothing is missed between two reads. Reading the history fails
+ * if the watch has expired.
  *
- * <p>Does not see: the history before it was opened.
+ * <p>Events from before the history was opened are not included.
  */
 final class PodHistory implements AutoCloseable {
     private final Cluster cluster;
@@ -45,7 +45,7 @@ final class PodHistory implements AutoCloseable {
         follow();
     }
 
-    /** UIDs of the pods that are there and not on their way out. */
+    /** Returns the UIDs of the pods that are not terminating. */
     synchronized Set<String> living() {
         return there.values().stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
@@ -53,14 +53,14 @@ final class PodHistory implements AutoCloseable {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** How many events there were; what comes later is {@link #since} this. */
+    /** Returns the current position in the history, for {@link #since}. */
     synchronized int mark() {
         return lines.size();
     }
 
     /**
-     * Pods that came, were told to go, went after they were told or without, or restarted a container, since then:
-     * {@code made cart-x7f2-abcde}.
+     * Returns the events after a mark, such as {@code made cart-x7f2-abcde}. They cover pod creation, the start of
+     * termination, deletion with or without prior termination, and container restarts.
      */
     synchronized List<String> since(int mark) {
         assertThat(gap).as("the history of the pods has a gap").isNull();

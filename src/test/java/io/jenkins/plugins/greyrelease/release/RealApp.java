@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** An app in one real cluster, its pods' history, and what must hold of it when a release has ended. */
+/** An app in one real cluster, with its pod history and the assertions for the end of a release. */
 final class RealApp implements AutoCloseable {
     private final RealClusters real;
     private final Cluster cluster;
@@ -29,7 +29,7 @@ final class RealApp implements AutoCloseable {
     private final PodHistory pods;
     private final int begun;
 
-    /** Makes the app and waits until it runs. */
+    /** Creates the app and waits until it is available. */
     RealApp(RealClusters real, String cluster, Deployment deployment) {
         this.real = real;
         this.cluster = real.cluster(cluster);
@@ -44,12 +44,11 @@ final class RealApp implements AutoCloseable {
         begun = pods.mark();
     }
 
-    /** The history of its pods, as far as it has come. */
     PodHistory pods() {
         return pods;
     }
 
-    /** What became of pods since it ran first: see {@link PodHistory#since}. */
+    /** Returns the pod events since the app first became available; see {@link PodHistory#since}. */
     List<String> podEvents() {
         return pods.since(begun);
     }
@@ -62,7 +61,7 @@ final class RealApp implements AutoCloseable {
         return answer(cluster.get(Kind.DEPLOYMENT, namespace, name));
     }
 
-    /** UIDs of the pods on this image that are not on their way out. */
+    /** Returns the UIDs of the non-terminating pods that run this image. */
     Set<String> podsOn(String image) {
         return answer(cluster.list(Kind.POD, namespace, Selector.EVERYTHING)).items().stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
@@ -71,7 +70,9 @@ final class RealApp implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    /** The Deployment it began with has all its pods, on this image, and nothing of a release is left. */
+    /**
+     * Asserts that the original Deployment has all its pods on this image, and that the release left nothing behind.
+     */
     void assertEndedOn(String image) {
         real.until("the Deployment to have what it wants", this::available);
         Deployment stable = deployment();
@@ -82,7 +83,7 @@ final class RealApp implements AutoCloseable {
         assertThat(podsOn(image)).hasSize(replicas);
         assertThat(names(Kind.DEPLOYMENT)).containsExactly(name);
         assertThat(names(Kind.LEASE)).isEmpty();
-        // its history: all of its own, none parked
+        // All ReplicaSets belong to the Deployment, and none is parked.
         List<ReplicaSet> sets = answer(cluster.list(Kind.REPLICA_SET, namespace, Selector.EVERYTHING))
                 .items();
         assertThat(sets).allSatisfy(set -> {

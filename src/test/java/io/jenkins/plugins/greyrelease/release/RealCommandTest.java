@@ -21,11 +21,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A release with the command, killed in the middle of a batch and gone on with, on real control planes. */
+/** Runs a release with the command on real control planes, kills it in the middle of a batch, and resumes it. */
 @OnRealClusters
 class RealCommandTest {
     private static final int PODS = 10;
-    /** The second batch begins: its pods are asked for, and take ten seconds to be ready. */
+    /** Matches the start of the second batch, whose pods take ten seconds to become ready. */
     private static final String SECOND = "(?s).*%s]? scale canary \\S+ from 1 to 5 of 5 \\(batch 2\\).*";
 
     private static final String LAST = "(?s).*%s] batch 3: 10 pods of canary \\S+ serve.*";
@@ -66,7 +66,7 @@ class RealCommandTest {
         assertThat(resume.code()).as(resume.said()).isZero();
         assertThat(resume.said()).contains("goes on with release " + release).endsWith("released\n");
         assertThat(before.values()).allSatisfy(canary -> assertThat(canary).hasSize(PODS));
-        // the same pods of the same ReplicaSets, made at the same time, restarted as often
+        // The pods are unchanged: same ReplicaSets, creation times and restart counts.
         assertThat(pods(apps)).isEqualTo(before);
         for (RealApp app : apps) {
             app.assertEndedOn(RealFrontend.NEW);
@@ -94,7 +94,7 @@ class RealCommandTest {
         List<String> all = new ArrayList<>(List.of(command));
         all.addAll(words);
         if (!command.equals("status")) {
-            // the hand-over comes when the pods before it have been looked at
+            // The check delays the hand-over until the test has recorded the pods.
             all.addAll(
                     List.of("--verbose", "--check", "[ $GREY_BATCH != 3 ] || until [ -e go-3 ]; do sleep 0.2; done"));
         }
@@ -115,7 +115,7 @@ class RealCommandTest {
         return process;
     }
 
-    /** Of each cluster's new pods, by UID: ReplicaSet, creation, restarts. */
+    /** Returns the ReplicaSet, creation time and restart count of each cluster's new pods, by UID. */
     private Map<String, Map<String, String>> pods(List<RealApp> apps) {
         Map<String, Map<String, String>> all = new TreeMap<>();
         for (RealApp app : apps) {
@@ -139,7 +139,7 @@ class RealCommandTest {
                 + pod.getMetadata().getCreationTimestamp() + ", " + restarts + " restarts";
     }
 
-    /** The same release in simulated clusters, with the same death, and the same command again. */
+    /** Runs the same release in simulated clusters, with the same kill and rerun. */
     private Map<String, List<String>> rehearsed() {
         Rig rig = frontend.rig();
         ReleaseSpec spec =

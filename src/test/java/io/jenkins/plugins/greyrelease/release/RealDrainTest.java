@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Nodes of a real control plane are drained while an app on them is released, in real time. */
+/** Drains nodes of a real control plane in real time while an app on them is being released. */
 @OnRealClusters
 class RealDrainTest {
     private final RealClusters real = new RealClusters();
@@ -118,7 +118,7 @@ class RealDrainTest {
         }
     }
 
-    /** Counts what is left on the nodes that it is asked to work on. */
+    /** Counts the pods that remain on the nodes handed over for maintenance. */
     private final class Hooks implements MaintenanceHooks, ReleaseHooks {
         @Override
         public CompletableFuture<Verdict> check(BatchReport batch) {

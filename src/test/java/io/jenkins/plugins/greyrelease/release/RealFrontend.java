@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The frontend of the Online Boutique in a namespace of real clusters, and the same in simulated ones. */
+/** The Online Boutique frontend in a namespace of real clusters, and its equivalent in simulated clusters. */
 final class RealFrontend implements AutoCloseable {
     static final String OLD = "us-central1-docker.pkg.dev/online-boutique-ci/microservices-demo/frontend:v0.10.6";
     static final String NEW = "us-central1-docker.pkg.dev/online-boutique-ci/microservices-demo/frontend:v0.10.7";
@@ -24,7 +24,7 @@ final class RealFrontend implements AutoCloseable {
     private final Manifests manifests;
     private final List<RealApp> apps = new ArrayList<>();
 
-    /** In a namespace of its own that begins so. */
+    /** Uses a new namespace with this prefix. */
     RealFrontend(RealClusters real, String prefix) {
         this.real = real;
         namespace = real.namespace(prefix, real.names());
@@ -35,7 +35,7 @@ final class RealFrontend implements AutoCloseable {
         return namespace;
     }
 
-    /** The app, and all that its pods need. */
+    /** Creates the app and the objects that its pods need. */
     RealApp in(String cluster) {
         Cluster there = real.cluster(cluster);
         Service service = (Service) manifests.objects().stream()
@@ -50,7 +50,7 @@ final class RealFrontend implements AutoCloseable {
         return app;
     }
 
-    /** Without it no pod is let in. */
+    /** Admission rejects the pods without this ServiceAccount. */
     private static ServiceAccount account(Deployment of) {
         return new ServiceAccountBuilder()
                 .withNewMetadata()
@@ -68,7 +68,7 @@ final class RealFrontend implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** Its release in batches of 1, 4 and 5, each in one slice. */
+    /** Returns a release in batches of 1, 4 and 5, each in one slice. */
     Specs spec(List<String> clusters) {
         return Specs.of("frontend")
                 .namespace(namespace)
@@ -78,7 +78,7 @@ final class RealFrontend implements AutoCloseable {
                 .maxSurge("50%");
     }
 
-    /** Simulated clusters of the same names with the same app. */
+    /** Returns simulated clusters with the same names and the same app. */
     Rig rig() {
         Rig rig = new Rig(1, real.names().toArray(String[]::new));
         Deployment simulated = deployment(Manifests.load(FRONTEND, Rig.NS));

@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Many releases on real control planes while the engine or the controller-manager is in trouble: no pod is made,
- * deleted or restarted by a hand-over. {@code -Dgrey.handover=20} is the number of releases in each test; its figures
- * are printed. Needs a testbed, whose processes it may kill.
+ * Runs many releases on real control planes while the engine or the controller-manager is disrupted, and verifies that
+ * a hand-over never creates, deletes or restarts a pod. {@code -Dgrey.handover=20} sets the number of releases per
+ * test; statistics are printed. Needs a testbed, whose processes it may kill.
  *
- * <p>Does not check: the batches before the hand-over; but it counts what became of pods in the whole release.
+ * <p>The batches before the hand-over are not checked, but pod events are counted for the whole release.
  */
 @OnRealClusters
 @EnabledIfSystemProperty(
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
         matches = "[1-9]\\d*",
         disabledReason = "takes minutes: give -Dgrey.handover=20 for 20 releases of each sort")
 class RealHandOverTest {
-    /** The engine's time passes faster, so that taking a dead process's lease over does not take half a minute. */
+    /** Speeds up the engine's clock, so that taking over a dead process's Lease does not take half a minute. */
     private static final int PACE = 5;
 
     private static final int PODS = 3;
@@ -119,14 +119,14 @@ class RealHandOverTest {
         });
     }
 
-    /** How a release is begun, in a process with this life. */
+    /** Starts a release in the given process. */
     private interface Starting {
         Release start(ControllerProcess process);
     }
 
-    /** Something goes wrong in a release. */
+    /** A disruption of a release. */
     private interface Trouble {
-        /** Begins the release in this app's cluster; what comes back is the one that will end. */
+        /** Starts the release in this app's cluster, and returns the instance that will complete it. */
         Release in(RealApp app, Starting release);
     }
 
@@ -137,7 +137,7 @@ class RealHandOverTest {
             if (app.podsOn(image).isEmpty()) {
                 release(what + ", seed " + seed + ", round " + round, app, image, trouble);
             } else {
-                // it runs already, so there is nothing to release; back to the first then
+                // The image is already running, so release the initial image instead.
                 release(what + ", seed " + seed + ", round " + round, app, image(0), trouble);
             }
         }
@@ -185,7 +185,7 @@ class RealHandOverTest {
         return rollouts.start(spec, hooks, Releases.IfBusy.REFUSE);
     }
 
-    /** A release without trouble, in every cluster; how many writes one takes. */
+    /** Runs an undisturbed release in every cluster, and returns the highest write count. */
     private int writesOfOne() {
         int most = 0;
         for (RealApp app : apps) {
@@ -208,7 +208,7 @@ class RealHandOverTest {
         return "\n" + String.join("\n", lines);
     }
 
-    /** Says yes to every batch, and notes where the first hand-over of the release begins. */
+    /** Passes every check, and records where the first hand-over starts in the pod history. */
     private final class Hooks implements ReleaseHooks {
         private final PodHistory pods;
         private volatile int handOver = -1;

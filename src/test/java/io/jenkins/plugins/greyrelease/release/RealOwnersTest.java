@@ -19,7 +19,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Whoever applied an app before a release applies the next version after it without a conflict, as Helm 4 does. */
+/**
+ * A tool that applied an app before a release can server-side apply the next version without a conflict, as Helm 4
+ * does.
+ */
 @OnRealClusters
 class RealOwnersTest {
     private final RealClusters real = new RealClusters();
@@ -49,7 +52,7 @@ class RealOwnersTest {
                     .contains("helm")
                     .doesNotContain("grey-release");
 
-            // both are refused where somebody else owns them
+            // Changing the image or the replicas would conflict if another field manager owned them.
             Deployment next = apply(client, "cart:v3", 3);
             assertThat(next.getSpec().getReplicas()).isEqualTo(3);
             assertThat(next.getSpec()

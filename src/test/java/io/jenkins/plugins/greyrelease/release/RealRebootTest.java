@@ -31,14 +31,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * All nodes of a real control plane are rebooted by a block that returns before they go down. Their kubelets are played
- * here: no machine is behind them.
+ * Reboots all nodes of a real control plane with a block that returns before they go down. The nodes have no machines,
+ * so the test acts as their kubelets.
  */
 @OnRealClusters
 class RealRebootTest {
     private static final int MOST = 2;
     private static final Duration EACH = Duration.ofMillis(500);
-    /** How long a node is away; {@code -Dgrey.away=60} for a minute. */
+    /** How long a node is down. Set {@code -Dgrey.away=60} for a minute. */
     private static final Duration AWAY = Duration.ofSeconds(Integer.getInteger("grey.away", 10));
 
     private final RealClusters real = new RealClusters();
@@ -76,7 +76,7 @@ class RealRebootTest {
                 .anyMatch(each -> "Ready".equals(each.getType()) && "True".equals(each.getStatus()));
     }
 
-    /** What a kubelet says when its machine goes down, and when it has started again. */
+    /** Updates the node status as a kubelet does when its machine goes down or has restarted. */
     private void say(String node, boolean ready) {
         String boot = new RandomIds().next(12);
         machines.nodes().withName(node).editStatus(seen -> {
@@ -97,7 +97,7 @@ class RealRebootTest {
         });
     }
 
-    /** As long as the maintenance lasts: how many nodes are not Ready. */
+    /** Samples the number of NotReady nodes until the maintenance ends. */
     private void watch(CompletableFuture<MaintenanceResult> maintenance) {
         cluster.list(Kind.NODE, null, null).thenAccept(seen -> {
             down.add(seen.items().stream().filter(node -> !ready(node)).count());
@@ -111,7 +111,7 @@ class RealRebootTest {
     void neverMoreNodesAreDownThanWasSaid() {
         List<String> all =
                 nodes().stream().map(node -> node.getMetadata().getName()).toList();
-        // the testbed's nodes have none, and one whose boot id is not known is watched for longer
+        // The testbed's nodes have no boot ID, and a node without one is watched for longer.
         all.forEach(node -> say(node, true));
         MaintenanceSpec spec = new MaintenanceSpec(
                 name,

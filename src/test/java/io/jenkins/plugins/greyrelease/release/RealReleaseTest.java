@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Whole releases on real control planes, in real time. */
+/** End-to-end releases on real control planes, in real time. */
 @OnRealClusters
 class RealReleaseTest {
     private final RealClusters real = new RealClusters();
@@ -46,7 +46,7 @@ class RealReleaseTest {
         for (RealApp app : apps) {
             app.assertEndedOn(RealFrontend.NEW);
             assertThat(app.podsOn(RealFrontend.NEW)).isEqualTo(hooks.canaryPods.get(app.cluster()));
-            // ten came and ten went: none was made twice, none was lost
+            // Ten pods were created and ten terminated, so none was recreated or lost.
             assertThat(app.podEvents())
                     .filteredOn(line -> line.startsWith("made "))
                     .hasSize(10);
@@ -66,7 +66,7 @@ class RealReleaseTest {
 
         end(start(spec()), Outcome.ROLLED_BACK);
         app.assertEndedOn(RealFrontend.OLD);
-        // the first batch took one of the ten away, the second four more
+        // The first batch removed one of the ten pods, and the second four more.
         assertThat(app.podsOn(RealFrontend.OLD)).filteredOn(before::contains).hasSize(5);
     }
 
@@ -93,7 +93,7 @@ class RealReleaseTest {
                 .isEqualTo(outcome);
     }
 
-    /** The same release in clusters that are simulated. */
+    /** Runs the same release in simulated clusters. */
     private Map<String, List<String>> rehearsed() {
         Rig rig = frontend.rig();
         Release release = rig.start(spec().namespace(Rig.NS).build());
@@ -101,7 +101,7 @@ class RealReleaseTest {
         return WriteStory.ofEvents(rig.log, release.id());
     }
 
-    /** Says yes to every batch but one, and notes the pods it says yes to. */
+    /** Passes every check except the one to reject, and records the canary pods at each check. */
     private final class Hooks implements ReleaseHooks {
         private final ConcurrentLinkedQueue<String> lines = new ConcurrentLinkedQueue<>();
         private final ConcurrentLinkedQueue<BatchReport> checks = new ConcurrentLinkedQueue<>();

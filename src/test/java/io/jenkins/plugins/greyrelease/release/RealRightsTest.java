@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a real API server, asking RBAC, lets somebody do who has the rights of {@code examples/rbac} and no others. */
+/** Tests a user who has only the permissions in {@code examples/rbac}, against a real API server with RBAC. */
 @OnRealClusters
 class RealRightsTest {
     private static final Path RIGHTS = Path.of("examples/rbac/release.yaml");
@@ -78,7 +78,7 @@ class RealRightsTest {
         }
     }
 
-    /** The example's role, under a name of this test alone, for the testbed's user in this namespace. */
+    /** Creates the example role under a test-specific name, and binds it to the testbed's user in this namespace. */
     private void bind() throws IOException {
         ClusterRole role = Serialization.unmarshal(Files.readString(RIGHTS), ClusterRole.class);
         answer(cluster.create(

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A bad version runs in all clusters but the last, whose API server stands still then, and somebody else asks for the
- * way back. Needs a testbed with two clusters or more.
+ * A bad version has been released to all clusters but the last. That cluster's API server is then suspended, and
+ * another process requests a rollback. Needs a testbed with at least two clusters.
  */
 @OnRealClusters
 class RealWayBackTest implements ReleaseHooks {
@@ -102,7 +102,7 @@ class RealWayBackTest implements ReleaseHooks {
         real.until(words, () -> lines.stream().anyMatch(line -> line.contains(words)), Duration.ofMinutes(10));
     }
 
-    /** When the order and the lock came to a cluster, as somebody sees it who watches. */
+    /** Records when a watch sees the command label and the lock appear in a cluster. */
     private final class Watched implements WatchListener<Deployment> {
         private final AtomicReference<Duration> asked = new AtomicReference<>();
         private final AtomicReference<Duration> locked = new AtomicReference<>();

@@ -24,7 +24,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** A release and a drain of the same app at the same time: one budget. */
+/** A concurrent release and drain of the same app share one disruption budget. */
 class ReleaseAndDrainTest {
     private static final List<String> NODES = List.of("gd9-node-1", "gd9-node-2");
 
@@ -107,13 +107,13 @@ class ReleaseAndDrainTest {
         rig.assertClean("gd9", "cart", "cart:v2", replicas);
     }
 
-    /** The canary's Deployment is gone and stable has not adopted its ReplicaSet yet. */
+    /** The canary Deployment is gone, and stable has not adopted its ReplicaSet yet. */
     @Test
     void podsBetweenTwoOwnersAreNotTaken() {
         neitherTakesWhatTheOtherHasTakenWhoeverDiesWhen(1566);
     }
 
-    /** The drain has seen a new pod before it was ready. */
+    /** The drain observed a new pod before it was ready. */
     @Test
     void aPodThatGetsReadyJustNowIsNotTakenWithoutAClaim() {
         neitherTakesWhatTheOtherHasTakenWhoeverDiesWhen(-1799);

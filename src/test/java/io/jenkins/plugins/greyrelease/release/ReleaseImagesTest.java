@@ -21,7 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two data centres with a registry each, one cluster with neither, and an image that was tested in a third registry.
+ * Uses two data centres with one registry each, one cluster without a registry, and an image that was tested in a third
+ * registry.
  */
 class ReleaseImagesTest {
     private static final SampleImage V2 = SampleImage.of("cart 2", 10);
@@ -111,7 +112,7 @@ class ReleaseImagesTest {
                 .isEqualTo("cluster sh2-a: registry sh2 of data centre sh2 does not have " + IN_SH2
                         + ", so no pod could start with it; bring it there (harborSync with to: 'sh2')");
         assertThat(everything()).isEqualTo(before);
-        // what harborSync does with to: 'sh2'
+        // Simulate harborSync with to: 'sh2'.
         stand.named("sh2").put("shop/cart", "2", V2);
         releaseAll();
     }
@@ -191,7 +192,7 @@ class ReleaseImagesTest {
         rig.assertClean("sh2-a", "cart", IN_SH2, 2);
     }
 
-    /** Version 3 runs everywhere, and version 2 ran before it. */
+    /** Releases version 2 and then version 3 in all clusters. */
     private void releaseTwice() {
         releaseAll();
         SampleImage v3 = SampleImage.of("cart 3", 10);
@@ -253,7 +254,7 @@ class ReleaseImagesTest {
         assertThat(own.requests("test")).isZero();
     }
 
-    /** Versions of all objects that a release could change. */
+    /** Returns the resourceVersions of all objects that a release could change. */
     private String everything() {
         StringBuilder all = new StringBuilder();
         rig.servers.forEach((name, server) -> List.of(Kind.DEPLOYMENT, Kind.REPLICA_SET, Kind.LEASE, Kind.CONFIG_MAP)

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
-/** Releases of all sorts, with the rights of the example and no others. */
+/** Runs all kinds of releases with only the permissions of the example role. */
 class ReleaseRightsTest {
     private static final Granted GRANTED = new Granted("release.yaml");
     private static final String CLUSTER = "gd9-a";

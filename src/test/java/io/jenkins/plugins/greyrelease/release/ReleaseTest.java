@@ -9,7 +9,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseResult.Outcome;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Whole releases on simulated clusters. */
+/** End-to-end releases on simulated clusters. */
 class ReleaseTest {
 
     @Test

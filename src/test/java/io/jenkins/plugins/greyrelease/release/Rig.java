@@ -47,8 +47,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Simulated clusters with an app each, and the engine beside them. The invariants are watched from {@link #settled} on,
- * and speak in {@link #until}, {@link #end} and {@link #assertClean}.
+ * A test fixture of simulated clusters, their apps and a release engine. Invariants are monitored from {@link #settled}
+ * on, and violations are thrown by {@link #until}, {@link #end} and {@link #assertClean}.
  */
 public final class Rig implements ReleaseHooks {
     public static final String NS = "shop";
@@ -61,22 +61,22 @@ public final class Rig implements ReleaseHooks {
     public final Map<String, ImageBehaviours> images = new LinkedHashMap<>();
     public final List<String> log = new ArrayList<>();
     public final List<BatchReport> checks = new ArrayList<>();
-    /** What the engine waits for, one for each check; it cancels those that it does not need any more. */
+    /** The futures returned to the engine, one per check. The engine cancels those that it no longer needs. */
     final List<CompletableFuture<Verdict>> verdicts = new ArrayList<>();
 
     public Function<BatchReport, CompletableFuture<Verdict>> judge =
             batch -> CompletableFuture.completedFuture(new Verdict.Passed());
-    /** Told that a release's picture may be another now. */
+    /** Called when a release's status may have changed. */
     Runnable onChange = () -> {};
 
     public final Invariants invariants;
-    /** Those that images may come from; cluster {@code gd9-a} is in data centre {@code gd9}. */
+    /** The image registries. Cluster {@code gd9-a} is in data centre {@code gd9}. */
     public Registries registries = Registries.NONE;
-    /** As the release will have it; to be set before {@link #settled}. */
+    /** The release's maxUnavailable, for the invariants. Set it before {@link #settled}. */
     String maxUnavailable = "0";
 
     private final Map<String, ReleaseSpec> specs = new TreeMap<>();
-    /** Cluster and app: those that are not watched yet. */
+    /** The cluster and name of each app that is not monitored yet. */
     private final List<Map.Entry<String, String>> apps = new ArrayList<>();
 
     private final SplittableRandom random;
@@ -87,7 +87,7 @@ public final class Rig implements ReleaseHooks {
         this(seed, ClusterSpec.Simulate.DEFAULT, names);
     }
 
-    /** @param machines of every cluster */
+    /** @param machines the nodes of every cluster */
     Rig(long seed, ClusterSpec.Simulate machines, String... names) {
         random = new SplittableRandom(seed);
         ids = ids(random.split());
@@ -104,7 +104,7 @@ public final class Rig implements ReleaseHooks {
         process = rollouts();
     }
 
-    /** The clusters as a process with this life reaches them. */
+    /** Returns the fleet as seen by the given process. */
     public Fleet fleet(ControllerProcess life) {
         return new Fleet(clusters.values().stream()
                 .map(cluster -> cluster.member())
@@ -112,7 +112,7 @@ public final class Rig implements ReleaseHooks {
                 .toList());
     }
 
-    /** Identifiers of this story. */
+    /** Returns the seeded ID generator. */
     public Ids ids() {
         return ids;
     }
@@ -127,17 +127,17 @@ public final class Rig implements ReleaseHooks {
         };
     }
 
-    /** A process that reaches the clusters through {@link #ports}. */
+    /** Creates an engine that reaches the clusters through {@link #ports}. */
     ReleaseEngine rollouts() {
         return rollouts(time, ports::get);
     }
 
-    /** A process that dies with this life. */
+    /** Creates an engine that stops when the given process dies. */
     public ReleaseEngine rollouts(ControllerProcess life) {
         return rollouts(life.scheduler(time), name -> life.cluster(ports.get(name)));
     }
 
-    /** A process with a clock and with ways to the clusters of its own. */
+    /** Creates an engine with its own scheduler and cluster connections. */
     public ReleaseEngine rollouts(Scheduler scheduler, Function<String, Cluster> reach) {
         List<FleetMember> members = clusters.values().stream()
                 .map(SimulatedCluster::member)
@@ -147,23 +147,23 @@ public final class Rig implements ReleaseHooks {
         return new ReleaseEngine(() -> new Fleet(members), () -> registries, scheduler, ids, "test");
     }
 
-    /** One more way to a cluster, with troubles of its own. */
+    /** Creates another connection to a cluster, with independent faults. */
     public FaultyCluster port(String cluster) {
         return new FaultyCluster(new SimulatedClusterPort(servers.get(cluster), time, random), time, random);
     }
 
-    /** The app in every cluster, with a Service. */
+    /** Creates the app with a Service in every cluster. */
     public Rig app(String app, int replicas) {
         servers.keySet().forEach(cluster -> app(cluster, app, replicas));
         return this;
     }
 
-    /** The app in one cluster, with a Service. */
+    /** Creates the app with a Service in one cluster. */
     public Rig app(String cluster, String app, int replicas) {
         return app(cluster, deployment(app, replicas, app + ":v1"));
     }
 
-    /** This Deployment in one cluster, with a Service over its pods. */
+    /** Creates this Deployment in one cluster, with a Service for its pods. */
     public Rig app(String cluster, Deployment deployment) {
         servers.get(cluster).create(OWNER, Kind.DEPLOYMENT, deployment);
         servers.get(cluster).create(OWNER, Kind.SERVICE, service(deployment));
@@ -235,13 +235,13 @@ public final class Rig implements ReleaseHooks {
         return new BatchSize.Rest();
     }
 
-    /** From now on pods of this image never serve; those that are there are replaced. */
+    /** Makes pods of this image never become ready, and replaces the existing ones. */
     public void breakImage(String cluster, String image) {
         images.get(cluster).set(image, ImageBehaviour.NORMAL.neverReady());
         replacePods(cluster, image);
     }
 
-    /** All pods of this image are lost, and made anew by their controllers. */
+    /** Deletes all pods of this image, so that their controllers recreate them. */
     public void replacePods(String cluster, String image) {
         ApiServer server = servers.get(cluster);
         server.list(Kind.POD, NS, null).stream()
@@ -254,7 +254,7 @@ public final class Rig implements ReleaseHooks {
         return servers.get(cluster).list(Kind.LEASE, NS, null);
     }
 
-    /** Two minutes later; the apps that are there for the first time are watched from now on. */
+    /** Advances time by two minutes, and starts monitoring newly added apps. */
     public Rig settled() {
         time.advance(Duration.ofMinutes(2));
         apps.forEach(app -> invariants.watch(
@@ -263,7 +263,7 @@ public final class Rig implements ReleaseHooks {
         return this;
     }
 
-    /** Begins a release, or goes on with it, in the process that runs. */
+    /** Starts or resumes a release in the current engine. */
     public Release start(ReleaseSpec spec) {
         return start(spec, IfBusy.REFUSE);
     }
@@ -273,13 +273,13 @@ public final class Rig implements ReleaseHooks {
         return process.start(spec, this, ifBusy);
     }
 
-    /** The process dies, and a new one runs the step again. */
+    /** Runs the step again in a new engine, as after a crash. */
     public Release again(ReleaseSpec spec) {
         process = rollouts();
         return start(spec);
     }
 
-    /** Releases in a process with this life, and again in another one if it dies. */
+    /** Runs a release in the given process, and again in a new one if it dies. */
     public ReleaseResult survived(ControllerProcess life, ReleaseSpec spec) {
         Release first = rollouts(life).start(spec, this, IfBusy.REFUSE);
         until(() -> first.result().isDone() || !life.alive());
@@ -292,12 +292,12 @@ public final class Rig implements ReleaseHooks {
         assertThat(reached).as(() -> "at " + time.elapsed() + "\n" + tail()).isTrue();
     }
 
-    /** Until something was said that contains this. */
+    /** Runs until an event line contains this text. */
     public void untilSaid(String text) {
         until(() -> said(text));
     }
 
-    /** Whether an event's line, {@code KIND cluster text}, has this in it. */
+    /** Whether an event line, {@code KIND cluster text}, contains this text. */
     public boolean said(String words) {
         return log.stream().anyMatch(line -> line.contains(words));
     }
@@ -323,13 +323,13 @@ public final class Rig implements ReleaseHooks {
         return servers.get(cluster).get(Kind.DEPLOYMENT, NS, app);
     }
 
-    /** Somebody else changes a Deployment. */
+    /** Edits a Deployment as another client. */
     public void edit(String cluster, String app, UnaryOperator<DeploymentBuilder> change) {
         DeploymentBuilder changed = change.apply(new DeploymentBuilder(stable(cluster, app)));
         servers.get(cluster).update(OWNER, Kind.DEPLOYMENT, changed.build());
     }
 
-    /** Somebody else gives a Deployment another image. */
+    /** Changes a Deployment's image as another client. */
     public void setImage(String cluster, String app, String image) {
         edit(cluster, app, deployment -> deployment
                 .editSpec()
@@ -358,7 +358,7 @@ public final class Rig implements ReleaseHooks {
         return pod.getSpec().getContainers().get(0).getImage();
     }
 
-    /** Nothing of a release is left, all pods are on this image. */
+    /** Asserts that the release left nothing behind and that all pods run this image. */
     public void assertClean(String cluster, String app, String image, int replicas) {
         ApiServer server = servers.get(cluster);
         assertThat(server.list(Kind.DEPLOYMENT, NS, null).stream()
@@ -393,7 +393,7 @@ public final class Rig implements ReleaseHooks {
         return verdict;
     }
 
-    /** What was approved: the next batch, in the clusters that go together with those of this one. */
+    /** Registers with the invariants that the next batch is approved in all clusters of this batch's group. */
     private void permit(BatchReport batch) {
         List<String> together =
                 batch.places().stream().map(BatchReport.Place::cluster).toList();

@@ -15,14 +15,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** Releases that turn back, at every stage. */
+/** Tests rollbacks at every stage of a release. */
 class RollbackTest {
 
     private static Rig rig(long seed, int replicas, String... clusters) {
         return new Rig(seed, clusters).app("cart", replicas).settled();
     }
 
-    /** The check says no where this holds. */
+    /** Rejects the batches that match the predicate. */
     private static void reject(Rig rig, Predicate<BatchReport> where) {
         rig.judge = batch -> CompletableFuture.completedFuture(
                 where.test(batch) ? new Verdict.Rejected("5 % of the requests fail") : new Verdict.Passed());

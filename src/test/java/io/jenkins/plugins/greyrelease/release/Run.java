@@ -10,11 +10,11 @@ import io.jenkins.plugins.greyrelease.release.workload.registry.WorkloadStrategi
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Drives one cluster of a {@link World} towards goals, decision after decision. */
+/** Moves one cluster of a {@link World} towards goals, one decision at a time. */
 public final class Run {
     public final World world;
     public RolloutTerms terms;
-    /** Called after every write, before the controllers get to act. */
+    /** Called after every write, before the controllers run. */
     public Consumer<Integer> afterWrite = n -> {};
     /** How often the controllers run between two decisions. */
     public java.util.function.IntSupplier ticks = () -> 1;
@@ -55,7 +55,7 @@ public final class Run {
         return WorkloadStrategies.DEFAULT.next(world.seen(terms), goal, terms);
     }
 
-    /** Decides and does until it is reached, failed or stopped. */
+    /** Decides and executes actions until the goal is reached, fails or stops. */
     public RolloutAction drive(RolloutGoal goal) {
         for (int turn = 0; turn < 3000; turn++) {
             RolloutAction move = decide(goal);
@@ -75,7 +75,7 @@ public final class Run {
                 + String.join("\n", world.log.subList(Math.max(0, world.log.size() - 20), world.log.size())));
     }
 
-    /** Drives until the n-th write has been done. */
+    /** Makes one decision, applies it if it is a write, and runs the controllers once. */
     public RolloutAction step(RolloutGoal goal) {
         RolloutAction move = decide(goal);
         if (move instanceof RolloutAction.Write write) {
@@ -93,7 +93,7 @@ public final class Run {
 
     private int floorSeen = -1;
 
-    /** From now on, no decision of ours may find fewer ready pods than this. */
+    /** Asserts before each further write that at least this many pods are ready. */
     public void neverBelow(int pods) {
         floorSeen = pods;
     }

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * In {@code fill} the first cluster ends after batch 2. Then the process ends, and somebody scales that cluster, so
- * that the plan of the next process has it in later batches too. It has not passed their checks.
+ * With {@code fill}, the first cluster finishes after batch 2. The process then ends and a user scales that cluster, so
+ * the next process's plan includes it in later batches too. The checks of those batches must not count as passed.
  */
 class ScaledAfterItsEndTest {
     private final Rig rig = new Rig(1, "a", "b").app("cart", 6).settled();

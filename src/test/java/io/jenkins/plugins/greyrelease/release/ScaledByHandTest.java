@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Somebody scales the app with kubectl during its release: that many pods it has from then on, in both versions. */
+/** A user scales the app with kubectl during a release. The new count applies to both versions together. */
 class ScaledByHandTest {
     private static final String A = "gd9-a";
 
@@ -111,7 +111,7 @@ class ScaledByHandTest {
         rig.assertClean(A, "cart", "cart:v1", after);
     }
 
-    /** The plan of the next process has no batch 2 then, so batch 3 is its second wave. */
+    /** The next process's plan has no batch 2, so batch 3 is its second wave. */
     @Test
     void fewerWhileNoProcessRunsTheLastBatchStillHasItsCheck() {
         Rig rig = rig(4);

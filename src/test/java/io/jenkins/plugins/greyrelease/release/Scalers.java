@@ -9,11 +9,11 @@ import io.jenkins.plugins.greyrelease.hpa.HpaSamples;
 import java.util.List;
 import java.util.Map;
 
-/** Autoscalers as their owners write them. */
+/** Sample autoscalers, as users would write them. */
 final class Scalers {
     private Scalers() {}
 
-    /** An HPA without behavior, with an annotation of its owner's: 100 millicores for each pod. */
+    /** An HPA with a user annotation, no behavior, and a target of 100 millicores per pod. */
     static HorizontalPodAutoscaler hpa(String app, int min, int max) {
         return HpaSamples.averageValue(app, min, max)
                 .edit()
@@ -23,7 +23,7 @@ final class Scalers {
                 .build();
     }
 
-    /** The same with a behavior of its own: quick up, slow down, and a policy. */
+    /** Like {@link #hpa}, with a behavior that scales up quickly and scales down slowly under a policy. */
     static HorizontalPodAutoscaler hpaWithBehavior(String app, int min, int max) {
         return hpa(app, min, max)
                 .edit()
@@ -43,7 +43,7 @@ final class Scalers {
                 .build();
     }
 
-    /** KEDA's, on a number of requests that all pods share: 100 for each pod. */
+    /** A KEDA ScaledObject that scales on the total request rate, with a target of 100 per pod. */
     static GenericKubernetesResource keda(String app, int min, int max) {
         return custom(
                 "keda.sh/v1alpha1",

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** As {@link RealEveryFieldTest}, on a simulated cluster behind HTTP. */
+/** Like {@link RealEveryFieldTest}, on a simulated cluster served over HTTP. */
 class ServedEveryFieldTest {
     private static final double PACE = 50;
 

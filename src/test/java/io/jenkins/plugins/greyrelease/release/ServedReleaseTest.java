@@ -22,8 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whole releases through the real client: simulated clusters behind HTTP, the engine on the machine's threads, time
- * twenty times as fast. The invariants are watched inside the simulation.
+ * End-to-end releases through the real client. The simulated clusters are served over HTTP, the engine runs on real
+ * threads, and time runs twenty times as fast. Invariants are monitored inside the simulation.
  */
 class ServedReleaseTest {
     private static final int PACE = 20;
@@ -122,7 +122,7 @@ class ServedReleaseTest {
         return release.result().join();
     }
 
-    /** From here on the simulation is the test's alone. */
+    /** Stops serving, so that the test has exclusive access to the simulation. */
     private void stop() {
         served.close();
         open = false;
@@ -145,7 +145,7 @@ class ServedReleaseTest {
         return String.join("\n", hooks.lines);
     }
 
-    /** Those of the rig, asked inside the simulation: it notes what is approved for the invariants. */
+    /** Delegates checks to the rig inside the simulation, so that it registers approvals with the invariants. */
     private final class Hooks implements ReleaseHooks {
         private final ConcurrentLinkedQueue<String> lines = new ConcurrentLinkedQueue<>();
         private final ConcurrentLinkedQueue<BatchReport> checks = new ConcurrentLinkedQueue<>();

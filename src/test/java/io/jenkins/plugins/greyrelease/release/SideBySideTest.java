@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Releases of one app at the same time, in clusters that they do not share, and in some that they do. */
+/** Concurrent releases of one app, in disjoint and in overlapping clusters. */
 class SideBySideTest {
     private final Rig rig = new Rig(91, "gd9-a", "gd9-b", "nh-a").app("cart", 4).settled();
     private final CompletableFuture<Verdict> production = new CompletableFuture<>();
@@ -36,7 +36,7 @@ class SideBySideTest {
                 .build();
     }
 
-    /** Version 2 in gd9, version 3 in nh: both wait in their first batch. */
+    /** Starts version 2 in gd9 and version 3 in nh, and leaves both waiting in their first batch. */
     private Release[] both(ReleaseEngine process) {
         Release two = process.start(spec("cart:v2", "gd9-a", "gd9-b"), rig, IfBusy.REFUSE);
         rig.untilSaid("BATCH_REACHED gd9-a batch 1");

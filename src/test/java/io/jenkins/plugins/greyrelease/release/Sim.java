@@ -42,7 +42,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** A release decided on a simulated cluster with real controllers, each decision on a live read. */
+/** Runs release decisions on a simulated cluster with full controllers. Each decision uses a live read. */
 public final class Sim {
     public static final String USER = "kubectl";
 
@@ -52,7 +52,7 @@ public final class Sim {
     public final ControllerManager controllers;
     public final List<String> log = new ArrayList<>();
     final Set<String> refused = new TreeSet<>();
-    /** What the decision gets to see; a test may blind it. */
+    /** Transforms the snapshot before each decision, so that a test can hide data. */
     public UnaryOperator<AppSnapshot> lens = seen -> seen;
     /** Called after every write. */
     public Runnable afterWrite = () -> {};
@@ -79,7 +79,7 @@ public final class Sim {
         release("cart:v2", 2, 0);
     }
 
-    /** Says what is released: the template as the server admits it. */
+    /** Sets the version to release, using the template as the server would admit it. */
     void release(String image, int maxSurge, int maxUnavailable) {
         RolloutTerms wanted = Run.terms(image, maxSurge, maxUnavailable);
         Deployment stable = find("cart").orElseThrow();
@@ -177,7 +177,7 @@ public final class Sim {
         return api.list(Kind.REPLICA_SET, World.NS, null);
     }
 
-    /** Names of the pods that are there, with their restarts. */
+    /** Returns the restart count of each active pod, by UID. */
     public Map<String, Integer> living() {
         return pods().stream()
                 .filter(PodState::active)
@@ -224,14 +224,14 @@ public final class Sim {
         return WorkloadStrategies.DEFAULT.next(seen(), goal, terms);
     }
 
-    /** Another process takes over: what the last one remembered is lost. */
+    /** Simulates a takeover by another process, which loses the in-memory state. */
     public void crash(Duration away) {
         time.advance(away);
         refused.clear();
         progressedAt = time.elapsed();
     }
 
-    /** One decision; a write is done as the engine would do it. */
+    /** Makes one decision, and executes a write as the engine would. */
     public RolloutAction step(RolloutGoal goal) {
         RolloutAction move = decide(goal);
         if (move instanceof RolloutAction.Write writes) {
@@ -284,7 +284,7 @@ public final class Sim {
         api.update(ReleaseLabels.MANAGER, update.kind(), update.object());
     }
 
-    /** Decides and does until it is reached, failed or stopped. */
+    /** Decides and executes actions until the goal is reached, fails or stops. */
     public RolloutAction drive(RolloutGoal goal) {
         for (int turn = 0; turn < 6000; turn++) {
             RolloutAction move = step(goal);
@@ -301,7 +301,7 @@ public final class Sim {
         return (RolloutAction.Reached) end;
     }
 
-    /** Drives until a write whose words contain this has been done. */
+    /** Runs until a write whose description contains this text has been executed. */
     public void until(RolloutGoal goal, String words) {
         int from = log.size();
         for (int turn = 0; turn < 5000; turn++) {
@@ -321,14 +321,17 @@ public final class Sim {
         time.advance(Duration.ofMinutes(2));
     }
 
-    /** A cluster whose canary has all pods and which is about to be promoted. */
+    /** Returns a cluster whose canary has all pods and is about to be promoted. */
     public static Sim whole(long seed, int replicas, String... history) {
         Sim sim = new Sim(seed, replicas, history);
         sim.reach(new RolloutGoal.Grow(1, replicas));
         return sim;
     }
 
-    /** One Deployment, awake and clean, on this image with so many pods; all history its own and in order. */
+    /**
+     * Asserts that one unpaused Deployment without release labels remains, with this image and pod count, and that it
+     * owns all ReplicaSets.
+     */
     public void assertEnded(String image, int replicas, String uid) {
         settle();
         Deployment stable = stable();

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.release;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Hooks of a release that nobody looks at. */
+/** Hooks for tests that do not inspect checks or events. */
 public enum SimpleHooks implements ReleaseHooks {
     /** Every check passes. */
     YES;

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A clock that is wrong.
+ * A clock with an offset and a drift.
  *
- * @param off how far its time of day is ahead
- * @param pace how fast it goes: 0.5 is half as fast as time
+ * @param off how far its wall-clock time is ahead
+ * @param pace its speed; 0.5 is half speed
  */
 public record SkewedClock(Scheduler right, Duration off, double pace) implements Scheduler {
 

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds what somebody asked to be released: as {@code canaryBatch} would by default, but for what is said here. */
+/** Builds a release specification, starting from the defaults of {@code canaryBatch}. */
 public final class Specs {
     private final String app;
     private String namespace = Rig.NS;
@@ -37,7 +37,7 @@ public final class Specs {
         this.change = new Change.Image(Optional.empty(), app + ":v2");
     }
 
-    /** The app's image {@code <app>:v2} in cluster {@code gd9-a}, in one batch, namespace {@code shop}. */
+    /** Defaults to the image {@code <app>:v2} in cluster {@code gd9-a} and namespace {@code shop}, in one batch. */
     public static Specs of(String app) {
         return new Specs(app);
     }
@@ -59,7 +59,7 @@ public final class Specs {
         return change(new Change.Manifest("deploy/" + app + ".yaml", deployment, Optional.empty()));
     }
 
-    /** Back to the version before. */
+    /** Requests a rollback to the previous version. */
     public Specs earlier() {
         return change(new Change.Earlier(Optional.empty()));
     }
@@ -115,7 +115,7 @@ public final class Specs {
         return maxSurge(Optional.of(value));
     }
 
-    /** Empty: the Deployment's own. */
+    /** If empty, the Deployment's value applies. */
     public Specs maxSurge(Optional<String> value) {
         maxSurge = value;
         return this;

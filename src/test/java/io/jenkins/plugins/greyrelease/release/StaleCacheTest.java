@@ -26,7 +26,7 @@ class StaleCacheTest {
                 .build());
         rig.untilSaid("from 0 to");
         FaultyCluster port = rig.ports.get("a");
-        // The cache shows the batch as ready while the live read that confirms it is still on its way.
+        // The cache shows the batch as ready while the confirming live read is still in flight.
         port.begin(Fault.always(Fault.ANY, Fault.slow(Duration.ofSeconds(4))), Duration.ofSeconds(30));
         rig.untilSaid("note on cart batch 1");
         rig.time.advance(Duration.ofMillis(100));

@@ -15,8 +15,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a cluster held when the process that released there was gone: a {@code List} in JSON, as {@code kubectl get -o
- * json} writes it. Pods are not in it; the controllers make them again.
+ * Loads the stored state of a cluster after a release process has died: a JSON {@code List}, as
+ * {@code kubectl get -o json} writes it. Pods are not stored; the controllers recreate them.
  */
 public final class StoredCluster {
     private static final Path FOLDER = Path.of("src/test/resources/stored");
@@ -24,27 +24,26 @@ public final class StoredCluster {
 
     private StoredCluster() {}
 
-    /** Puts it into a simulated cluster that has nothing, in one moment: no controller sees half of it. */
+    /** Loads a file into an empty simulated cluster atomically, so that no controller sees a partial state. */
     static void load(String file, ApiServer server) throws IOException {
         load(read(file), server);
     }
 
-    /** What a file holds. */
     static JsonNode read(String file) throws IOException {
         return JSON.readTree(FOLDER.resolve(file).toFile());
     }
 
-    /** As {@link #load(String, ApiServer)}, from a list. */
+    /** Like {@link #load(String, ApiServer)}, from a parsed list. */
     static void load(JsonNode list, ApiServer server) throws IOException {
         createKeys(server);
-        // the server gives UIDs of its own
+        // The server assigns new UIDs.
         Map<String, String> uids = new HashMap<>();
         for (JsonNode item : list.path("items")) {
             create(item, server, uids);
         }
     }
 
-    /** The Secret that apps of these tests have as a volume. */
+    /** Creates the Secret that the apps in these tests mount as a volume. */
     public static void createKeys(ApiServer server) {
         Secret keys = new SecretBuilder()
                 .withNewMetadata()
@@ -64,7 +63,7 @@ public final class StoredCluster {
                 .orElseThrow();
         T object = JSON.treeToValue(item, kind.type());
         for (OwnerReference owner : object.getMetadata().getOwnerReferences()) {
-            // one that is gone stays gone: its objects are collected
+            // A reference to a deleted owner is kept, so that its dependents are garbage-collected.
             owner.setUid(uids.getOrDefault(owner.getUid(), owner.getUid()));
         }
         String before = object.getMetadata().getUid();

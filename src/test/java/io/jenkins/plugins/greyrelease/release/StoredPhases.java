@@ -24,9 +24,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Writes what a cluster holds after the process of a release has died, once for each phase of the release and step of
- * its hand-over: the file that {@link StoredReleaseTest} reads. To be run with the version whose releases are to be
- * kept.
+ * Generates the file that {@link StoredReleaseTest} reads: the cluster state after a crash, once for each release phase
+ * and hand-over step. Run it with the program version whose stored state is to be tested.
  */
 final class StoredPhases {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -46,12 +45,12 @@ final class StoredPhases {
                 died = story(write, back, phases);
             }
         }
-        // one line for each object
+        // One line per object.
         Files.writeString(
                 Path.of(args[0]), JSON.writeValueAsString(phases).replace("{\"apiVersion", "\n{\"apiVersion") + "\n");
     }
 
-    /** A release whose process dies after so many writes; whether it came to that. */
+    /** Runs a release whose process dies after this many writes, and returns whether it died. */
     private static boolean story(int writes, boolean back, Map<String, ObjectNode> phases) {
         Rig rig = rig();
         ControllerProcess life = new ControllerProcess();
@@ -78,7 +77,7 @@ final class StoredPhases {
         return true;
     }
 
-    /** The app has a file mode that {@code da4ad3d} had misread and written, as it did with its first write. */
+    /** The app has a file mode that format 1 misread and stored with its first write. */
     private static Rig rig() {
         Rig rig = new Rig(1, "gd9-a");
         StoredCluster.createKeys(rig.servers.get("gd9-a"));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Releases that version {@code da4ad3d} began are taken up from what it left in the clusters. */
+/** Resumes releases from the state that format 1 left in the clusters. */
 class StoredReleaseTest {
     private static final String SHOP = "harbor.test.example/shop/";
 
@@ -32,7 +32,7 @@ class StoredReleaseTest {
         rig.settled();
     }
 
-    /** Goes on with what the cluster's record says was asked for. */
+    /** Resumes a release with the specification from the cluster's record. */
     private Release resumed(String app) {
         CompletableFuture<ReleasesUnderWay> asked =
                 ReleasesUnderWay.find(rig.fleet(new ControllerProcess()), Rig.NS, app, rig.time);
@@ -78,7 +78,7 @@ class StoredReleaseTest {
         rig.assertClean("gd9-a", "search", SHOP + "search:1.9", 6);
     }
 
-    /** In each of them the app has a file mode that was misread, and labels with hashes of it. */
+    /** In each phase the app has a misread file mode, and labels with hashes based on it. */
     @TestFactory
     Stream<DynamicTest> oneThatDiedInAnyPhaseEndsAsItWouldHave() throws IOException {
         return StoredCluster.read("phases.json").properties().stream()
@@ -94,13 +94,16 @@ class StoredReleaseTest {
                 }));
     }
 
-    /** Its mode 0400 had become 0 and its {@code <<} was lost; what is approved and runs is what the canary has. */
+    /**
+     * Format 1 misread the manifest's mode 0400 as 0 and lost its {@code <<} merge key. The canary's template is the
+     * one that was approved and is running.
+     */
     @Test
     void oneFromAManifestThatIsReadOtherwiseTodayGoesOnWithTheTemplateOfItsCanary() throws IOException {
         StoredCluster.load("manifest/gd9-a.json", rig.servers.get("gd9-a"));
         rig.time.advance(Duration.ofMinutes(2));
         Deployment canary = rig.servers.get("gd9-a").get(Kind.DEPLOYMENT, Rig.NS, "cart-ryju3");
-        // what was taken for texts is refused today; the advice is followed
+        // Format 1 accepted unquoted numbers as strings, which are rejected today, so quote them as the error advises.
         String text = Files.readString(Path.of("src/test/resources/stored/manifest/cart.yaml"))
                 .replace("8080}", "'8080'}")
                 .replace("1.10}", "'1.1'}");

@@ -8,14 +8,17 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes {@code stored/traffic.json}. It ran with format 2, on an API server that sorts keys as a real one does. */
+/**
+ * Generates {@code stored/traffic.json}. The stored file was generated with format 2, on an API server that sorts keys
+ * as a real one does.
+ */
 public final class StoredTraffic {
     static final Map<String, TrafficPolicy> RELEASES = new TreeMap<>(Map.of(
             "gateway", Shop.users(), "istio", Shop.weights("header X-Canary: yes"), "services", Shop.blueGreen()));
 
     private StoredTraffic() {}
 
-    /** The namespace before one of the {@link #RELEASES}. */
+    /** Returns the namespace as it is before one of the {@link #RELEASES}. */
     static Shop shop(String name) {
         Shop shop = new Shop();
         if (name.equals("gateway")) {

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Traffic releases that format 2 left in their first check. It had divided or pinned the Service of {@code search} too,
- * and had copied its own rule in the VirtualService.
+ * Resumes traffic releases that format 2 left in their first check. Format 2 had also split or pinned the Service of
+ * {@code search}, and had copied its own rule in the VirtualService.
  */
 class StoredTrafficTest {
     @ParameterizedTest

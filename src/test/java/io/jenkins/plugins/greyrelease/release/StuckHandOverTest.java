@@ -11,13 +11,16 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A process ends in the hand-over. When the next one goes on, the canary lacks pods and gets none. */
+/**
+ * A process ends during the hand-over. When the next process resumes, the canary is missing pods that never become
+ * ready.
+ */
 class StuckHandOverTest {
     private static final String A = "gd9-a";
 
     private final Rig rig = new Rig(17, A).app("cart", 4).settled();
 
-    /** @param scaledTo what somebody scales the app to; 0: nobody does, and the canary loses its pods */
+    /** @param scaledTo the count to which a user scales the app; if 0, the canary loses its pods instead */
     private Release stuck(String after, int scaledTo, OnFailure onFailure) {
         ReleaseSpec spec =
                 rig.specs("cart", Rig.pods(1), Rig.rest()).onFailure(onFailure).build();
@@ -39,7 +42,7 @@ class StuckHandOverTest {
         ReleaseResult result = rig.end(release);
         assertThat(result.outcome()).as(rig::tail).isEqualTo(Outcome.ROLLED_BACK);
         rig.settled();
-        // of two with the old template the older one would start all pods a second time
+        // With two ReplicaSets for the old template, the older one would start all pods a second time.
         assertThat(rig.servers.get(A).list(Kind.REPLICA_SET, Rig.NS, null))
                 .as(rig::tail)
                 .hasSize(1);

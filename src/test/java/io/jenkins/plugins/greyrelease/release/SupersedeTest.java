@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A newer release takes over from one that is under way. */
+/** A newer release supersedes one that is in progress. */
 class SupersedeTest {
     private static final String IN_BATCH_2 = "(batch 2)";
 
@@ -34,7 +34,7 @@ class SupersedeTest {
         return rig.start(version(image).build(), ifBusy);
     }
 
-    /** What the newer release's run hears, told from what the older one's hears. */
+    /** Returns hooks that collect the newer release's events separately from the older one's. */
     private ReleaseHooks ears() {
         return new ReleaseHooks() {
             @Override
@@ -115,7 +115,7 @@ class SupersedeTest {
 
     @Test
     void theOneBeforeIsTakenBackInItsOwnClustersWhateverTheNewerOneNames() {
-        // its first batch is one pod of gd9-a, and approves the second in both
+        // The first batch is one pod in gd9-a, and its check approves the second batch in both clusters.
         rig.invariants.permit("gd9-b", "cart", 2);
         rig.rollouts(life).start(version("cart:v2").spread(Spread.EVEN).build(), rig, IfBusy.REFUSE);
         rig.untilSaid("BATCH_REACHED gd9-b batch 2");

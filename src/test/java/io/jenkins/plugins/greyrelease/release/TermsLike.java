@@ -5,7 +5,7 @@ import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
 import io.jenkins.plugins.greyrelease.release.state.SurgeLimits;
 import java.time.Duration;
 
-/** The same terms but for what a test says. */
+/** Builds a copy of {@link RolloutTerms} with individual fields overridden. */
 public final class TermsLike {
     private final RolloutTerms base;
     private String release;

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 @Order(1)
 class ThousandReleasesTest {
     private static final int RELEASES = Integer.getInteger("grey.releases", 1000);
-    /** Few: what is asked is whether the releases get in each other's way, and pods take the time. */
+    /** Kept small, because the test is about interference between releases and pods dominate the run time. */
     private static final int PODS = 2;
 
-    /** More nodes than pods need, 110 pods each: what is measured here is the engine, not the scheduler. */
+    /** Uses more nodes than necessary, at 110 pods each, so that the test measures the engine and not the scheduler. */
     private final Rig rig = new Rig(1000, new Simulate(RELEASES / 20 + 6, 3, "64", "256Gi"), "c1", "c2", "c3");
 
     private final SplittableRandom random = new SplittableRandom(1000);
@@ -31,14 +31,14 @@ class ThousandReleasesTest {
     private int atFirstCheck;
     private int mostThreads;
 
-    /** @param bad whether the new image never gets ready */
+    /** @param bad whether the new image never becomes ready */
     private record App(String name, List<String> clusters, boolean bad) {}
 
     /**
-     * All in one namespace, most in one of the clusters, some in two or all three, and in two batches of one pod; the
-     * new images of a fifth of them are bad.
+     * All apps share one namespace and are released in two batches of one pod. Most are in one cluster, some in two or
+     * three. A fifth of the new images are bad.
      *
-     * <p>Does not check: clusters in trouble (the drawn releases do).
+     * <p>Cluster faults are covered by the randomized release tests instead.
      */
     @Test
     @Scenario("1,000 releases at once")
@@ -46,7 +46,7 @@ class ThousandReleasesTest {
         OwnThreads.run("the process that releases", this::release);
     }
 
-    /** Counts the threads of this process alone: other tests run beside it. */
+    /** Counts only the threads of this group, because other tests run in parallel. */
     private void release(ThreadGroup process) {
         List<App> apps = new ArrayList<>();
         for (int i = 0; i < RELEASES; i++) {

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Processes that die, come back, or run beside each other over the same clusters. */
+/** Processes that die, reconnect, or run concurrently on the same clusters. */
 class TwoProcessesTest {
 
     private final Rig rig = new Rig(60, "gd9-a", "gd9-b").app("cart", 3).settled();
     private final ReleaseSpec spec = rig.specs("cart", Rig.pods(1), Rig.rest()).build();
-    /** The ways of the first process to the clusters. */
+    /** The first process's connections to the clusters. */
     private final Map<String, FaultyCluster> lines = new LinkedHashMap<>();
 
     private Release first() {
@@ -64,7 +64,7 @@ class TwoProcessesTest {
         ReleaseResult given = rig.end(first);
         assertThat(given.outcome()).as(rig::tail).isIn(Outcome.OPEN, Outcome.RELEASED);
         if (given.outcome() == Outcome.OPEN) {
-            // its lease told it, or the epoch of the one that took over: whichever it sees first
+            // The first process detects the takeover from either the Lease or the new epoch, whichever it sees first.
             assertThat(given.reason()).contains("another process drives").containsAnyOf("test/", "epoch 2, ours is 1");
         }
         assertThat(second.id()).isEqualTo(first.id());
@@ -195,7 +195,7 @@ class TwoProcessesTest {
             rig.time.after(Duration.ofMinutes(2), () -> verdict.complete(new Verdict.Passed()));
             return verdict;
         };
-        // renews every 40 s and thinks it were 10
+        // This clock renews the Lease every 40 s instead of every 10 s.
         SkewedClock slow = new SkewedClock(rig.time, Duration.ZERO, 0.25);
         Release first = rig.rollouts(slow, rig.ports::get).start(spec, rig, IfBusy.REFUSE);
         rig.untilSaid("BATCH_REACHED gd9-a batch 1");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clusters that do not answer for a while: the release stands still there, says so, and goes on by itself. */
+/** Temporarily unreachable clusters. The release waits, reports the outage, and continues automatically. */
 class UnreachableTest {
     private static final String AWAY = "gd9-b";
 
@@ -30,7 +30,7 @@ class UnreachableTest {
         rig.clusters.keySet().forEach(cluster -> rig.assertClean(cluster, "cart", image, 3));
     }
 
-    /** For so long, and the release neither ends nor goes on to another cluster. */
+    /** Takes the cluster down for this long, and asserts that the release reports the outage and does not end. */
     private void away(Release release, Duration length) {
         rig.ports.get(AWAY).down();
         rig.time.advance(Duration.ofMinutes(1));
@@ -97,7 +97,7 @@ class UnreachableTest {
         rig.time.advance(Duration.ofMinutes(1));
         assertThat(rig.pods("gd9-a", "cart:v1")).isEqualTo(3);
         assertThat(rig.pods("sh1-a", "cart:v1")).isEqualTo(3);
-        // the lock stays: a process that finds only these has to know that the release goes back
+        // The lock stays, because a process that can reach only these clusters must detect the rollback.
         assertThat(rig.said("ROLLED_BACK")).isFalse();
         assertThat(release.result()).isNotDone();
         assertThat(release.status()).contains(AWAY + ": does not answer");
@@ -125,13 +125,13 @@ class UnreachableTest {
     void whatTheCachesMissedIsReadBeforeAnythingIsTakenAway() {
         Release release = start();
         rig.untilSaid("BATCH_STARTED " + AWAY + " batch 2");
-        // the connection is half open: nothing arrives any more, and nobody says so
+        // Simulate a half-open connection: no events arrive, and no error is reported.
         rig.ports.get(AWAY).stallWatches();
         rig.time.advance(Duration.ofMinutes(2));
         rig.ports.get(AWAY).down();
         rig.time.advance(Duration.ofMinutes(3));
         rig.ports.get(AWAY).up();
-        // what the owner does now shows in none of our caches, though every call is answered
+        // This scaling appears in none of the caches, although all calls succeed.
         rig.servers.get(AWAY).scale(Rig.OWNER, Kind.DEPLOYMENT, Rig.NS, "cart", 4);
         rig.time.advance(Duration.ofMinutes(3));
         rig.ports.get(AWAY).resumeWatches();

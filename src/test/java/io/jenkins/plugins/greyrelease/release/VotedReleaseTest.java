@@ -28,9 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Releases whose batches are approved by votes, with people who click on old pages, lose and get roles, and a
- * controller that restarts, and with a ticket for all batches that people move. All invariants are watched; that a
- * batch is not left without its quorum, {@link Poll} holds against what it saw people do.
+ * Releases whose batches are approved by votes. Users vote on stale pages, gain and lose roles, and transition a Jira
+ * ticket that all batches share, and the controller restarts. All invariants are monitored. {@link Poll} uses the
+ * observed user actions to verify that no batch passes without its quorum.
  */
 class VotedReleaseTest {
     private static final String A = "gd9-a";
@@ -124,10 +124,10 @@ class VotedReleaseTest {
             moves("bob", "Approved");
         }
 
-        /** A yes is one only where the ticket shows this batch and no other by then. */
+        /** A transition counts as approval only if the ticket already shows the current batch. */
         private void moves(String who, String status) {
             if (verdict.isDone()) {
-                // what it means for the next batch is for that one's oracle to know
+                // The next batch's poll accounts for transitions that affect it.
                 return;
             }
             boolean shows = jira.comments("CHG-1").stream().anyMatch(comment -> comment.path("body")

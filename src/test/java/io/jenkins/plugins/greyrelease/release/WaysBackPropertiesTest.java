@@ -19,9 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Weeks of an app, drawn: releases that pass and that fail, ways back one after the other, clusters that are down
- * meanwhile, and two releases at once. Whatever came before, a way back leads the clusters it is in to one version: the
- * one that it named, and never one that was taken back.
+ * Generates random histories of an app: successful and failed releases, consecutive rollbacks, cluster outages, and
+ * concurrent releases. After any history, a rollback brings its clusters to the single version that it announced, and
+ * never to one that was rolled back before.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class WaysBackPropertiesTest {
@@ -33,14 +33,14 @@ class WaysBackPropertiesTest {
                 .map(week -> Long.getLong("grey.firstWeek", 0) + week);
     }
 
-    /** More with {@code -Dgrey.weeks=2000 -Dgrey.firstWeek=60}. */
+    /** For more seeds, set {@code -Dgrey.weeks=2000 -Dgrey.firstWeek=60}. */
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void aWayBackEndsOnTheOneVersionThatItNamed(long seed) {
         new Week(seed).pass();
     }
 
-    /** What happens to one app. */
+    /** One random history of an app. */
     private static final class Week {
         private final long seed;
         private final SplittableRandom random;
@@ -88,7 +88,7 @@ class WaysBackPropertiesTest {
             assertThat(outcome).as(this::context).isEqualTo(good ? Outcome.RELEASED : Outcome.ROLLED_BACK);
         }
 
-        /** Two teams, or staging and production. */
+        /** Runs two concurrent releases, as two teams or staging and production would. */
         private void twoAtOnce() {
             rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
             Release one = rig.start(next().clusters(FLEET.get(0)).build());
@@ -99,7 +99,7 @@ class WaysBackPropertiesTest {
             assertThat(List.of(first, second)).as(this::context).containsOnly(Outcome.RELEASED);
         }
 
-        /** @param down a cluster that does not answer meanwhile; empty: none */
+        /** @param down a cluster that is unreachable during the rollback; empty for none */
         private void back(String down) {
             rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
             Set<String> before = images(FLEET);

@@ -34,8 +34,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A cluster as small as it can be: Deployments, ReplicaSets and pods, with controllers that act only when told to
- * ({@link #tick}). What the simulator does in full is here just enough to check decisions by the thousand.
+ * A minimal cluster of Deployments, ReplicaSets and pods, whose controllers run only on {@link #tick}. It implements
+ * just enough of the full simulator to test thousands of decisions quickly.
  */
 public final class World {
     public static final String NS = "shop";
@@ -46,14 +46,14 @@ public final class World {
     final List<HorizontalPodAutoscaler> hpas = new ArrayList<>();
     final Set<String> refused = new TreeSet<>();
     public final List<String> log = new ArrayList<>();
-    /** Images whose pods never get ready. */
+    /** Images whose pods never become ready. */
     public final Set<String> broken = new TreeSet<>();
 
     Duration now = Duration.ZERO;
     Duration progressedAt = Duration.ZERO;
     private int counter = 100;
 
-    /** A world with one app at rest. */
+    /** Creates a world with one app in a steady state. */
     public static World of(int replicas, String... history) {
         World world = new World();
         for (String image : history) {
@@ -79,7 +79,7 @@ public final class World {
         return deployments.get("cart");
     }
 
-    /** Somebody else's write. */
+    /** Edits a Deployment as another client. */
     public void edit(String name, java.util.function.UnaryOperator<DeploymentBuilder> change) {
         put(change.apply(new DeploymentBuilder(deployments.get(name))).build());
     }
@@ -101,7 +101,6 @@ public final class World {
                 "");
     }
 
-    /** Does a move. */
     void apply(RolloutAction.Write write) {
         if (write instanceof RolloutAction.Together together) {
             together.calls().forEach(this::apply);
@@ -212,7 +211,7 @@ public final class World {
     private void make(Deployment deployment) {
         String hash = "h" + TemplateHash.of(deployment.getSpec().getTemplate()).substring(0, 6);
         String name = deployment.getMetadata().getName() + "-" + hash;
-        // As upstream: a name that is taken is a collision, answered with another hash.
+        // As upstream does, resolve a name collision by choosing another name.
         String free = sets.containsKey(name) ? name + counter++ : name;
         long revision = 1
                 + ownedBy(deployment).stream()
@@ -383,7 +382,7 @@ public final class World {
         return before == null ? "uid-" + counter++ : before.getMetadata().getUid();
     }
 
-    /** Every write carries the version it was decided on. */
+    /** Asserts that the write carries the current resourceVersion, and returns the next one. */
     private String version(HasMetadata before, ObjectMeta written) {
         assertThat(written.getResourceVersion())
                 .isEqualTo(before == null ? null : before.getMetadata().getResourceVersion());

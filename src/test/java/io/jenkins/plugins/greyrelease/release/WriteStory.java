@@ -9,11 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a release did in each cluster, in order and in words: each write, and what it was for. Without what is drawn
- * anew for each release: its id and hashes.
+ * The ordered descriptions of a release's writes in each cluster, with the release ID and hashes normalized.
  *
- * <p>Does not tell: leases and how long they are waited for, which is a matter of time, and the record for people,
- * which is written beside.
+ * <p>Omits Leases and the waits for them, which depend on timing, and the record, which is written separately.
  */
 final class WriteStory {
     private static final Pattern EVENT = Pattern.compile("(?:\\d+ )?[A-Z_]+ (\\S+) (.*)", Pattern.DOTALL);
@@ -22,20 +20,20 @@ final class WriteStory {
     private WriteStory() {}
 
     /**
-     * By cluster.
+     * Returns the writes by cluster.
      *
-     * @param lines {@code KIND cluster text}, as hooks hear of events, the time before it or not
-     * @param release its id
+     * @param lines event lines of the form {@code KIND cluster text}, optionally preceded by a time
+     * @param release the release ID
      */
     static Map<String, List<String>> ofEvents(Collection<String> lines, String release) {
         return of(EVENT, lines, release);
     }
 
     /**
-     * By cluster.
+     * Returns the writes by cluster.
      *
-     * @param lines as {@code grey} prints them
-     * @param release its id
+     * @param lines the output of {@code grey}
+     * @param release the release ID
      */
     static Map<String, List<String>> ofPrinted(Collection<String> lines, String release) {
         return of(PRINTED, lines, release);

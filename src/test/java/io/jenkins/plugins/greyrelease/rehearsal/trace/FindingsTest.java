@@ -203,7 +203,7 @@ class FindingsTest {
         return new BudgetSpan(cluster, "cart", "cart-pdb", terms, blocks);
     }
 
-    /** From 100 on there is one new pod too many, for a while. */
+    /** Records one surge pod from second 100 to second 120. */
     private static SimulationRecorder oneMore(String... clusters) {
         SimulationRecorder recorder = recorder(clusters);
         for (String cluster : clusters) {

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Traces made by hand, for tests of findings and of the report. */
+/** Hand-written traces for testing findings and the report. */
 public final class SampleTraces {
     public static final Instant START = Instant.parse("2026-01-05T08:00:00Z");
     private static final String OLD = "registry.example/shop/cart:1.0";
@@ -29,7 +29,7 @@ public final class SampleTraces {
         return recorder;
     }
 
-    /** Three clusters, batches 1, 4, 5; all well. */
+    /** A successful release in three clusters, with batches of 1, 4 and 5. */
     public static Trace good() {
         SimulationRecorder recorder = recorder("gd9-a", "gd9-b", "sh1-a");
         recorder.stepStarted(
@@ -82,7 +82,7 @@ public final class SampleTraces {
         return at;
     }
 
-    /** The image breaks in batch 2 of the first of two clusters; everything goes back. */
+    /** The first check fails in the first of two clusters, and the release rolls back. */
     public static Trace broken() {
         SimulationRecorder recorder = recorder("a", "b");
         recorder.mark(new Mark(s(0), null, Mark.Kind.FAULT, "broken-image <script>alert(1)</script>"));

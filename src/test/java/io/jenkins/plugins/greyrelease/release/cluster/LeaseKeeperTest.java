@@ -61,7 +61,7 @@ class LeaseKeeperTest {
         return lease().getSpec().getHolderIdentity();
     }
 
-    /** Somebody else's, renewed at this time by its own clock. */
+    /** Creates a Lease of another holder, renewed at this time by that holder's clock. */
     private void other(String holder, ZonedDateTime renewed, Integer seconds) {
         Lease lease = new LeaseBuilder()
                 .withNewMetadata()
@@ -121,7 +121,7 @@ class LeaseKeeperTest {
         assertThat(lease().getSpec().getLeaseTransitions()).isEqualTo(1);
     }
 
-    /** A process whose end is known. */
+    /** Returns a proof that reports the given processes as ended. */
     private static ProcessProof process(String mark, String... dead) {
         return new ProcessProof() {
             @Override
@@ -155,7 +155,7 @@ class LeaseKeeperTest {
         assertThat(holder()).isEqualTo("third");
     }
 
-    /** A version that knows no marks leaves the annotation as it found it. */
+    /** A program version without marks leaves the annotation unchanged when it takes the Lease over. */
     @Test
     void theMarkOfAnEarlierHolderSaysNothingAboutThisOne() {
         proof = process("one");
@@ -168,7 +168,7 @@ class LeaseKeeperTest {
 
     @Test
     void nobodysWallClockMatters() {
-        // by the holder's clock it ran out a day ago, or will in an hour: seen are changes, not times
+        // By its timestamp the Lease expired a day ago, and the local clock is skewed too. Only observed changes count.
         other("other", rig.time.now().atZone(ZoneOffset.UTC).minusDays(1), 30);
         LeaseKeeper keeper = keeper("me", new SkewedClock(rig.time, Duration.ofHours(-1), 1));
         CompletableFuture<Void> acquired = acquire(keeper);

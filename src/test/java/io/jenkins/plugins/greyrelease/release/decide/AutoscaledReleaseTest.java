@@ -20,7 +20,7 @@ import io.jenkins.plugins.greyrelease.simulator.controllers.hpa.LoadTrace;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Releases of an app with a working autoscaler, on simulated controllers. */
+/** Releases of an app with an active autoscaler, on simulated controllers. */
 class AutoscaledReleaseTest {
 
     /** Four pods at 90 of 100 millicores each, autoscaled between 2 and {@code max}. */

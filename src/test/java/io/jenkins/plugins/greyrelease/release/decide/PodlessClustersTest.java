@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Clusters where the app is scaled to zero: there is nothing to look at in them. */
+/** Clusters where the app is scaled to zero, so there are no pods to check. */
 class PodlessClustersTest {
     private static final String LIVE = "gd9-live";
     private static final String STANDBY = "gd9-standby";
@@ -27,7 +27,7 @@ class PodlessClustersTest {
 
     private final Rig rig = new Rig(92, STANDBY, LIVE, SPARE);
 
-    /** As a smoke test does that finds no pod. */
+    /** Rejects a batch without pods, as a smoke test would. */
     @BeforeEach
     void aCheckThatFindsNoPodFails() {
         rig.judge = batch -> CompletableFuture.completedFuture(

@@ -38,8 +38,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The least that a strategy must do: it lowers the partition of a StatefulSet. The simulator has no controller for
- * that kind, so a batch counts as reached when the partition is written.
+ * A minimal strategy that lowers the partition of a StatefulSet. The simulator has no controller for that kind, so a
+ * batch counts as reached when the partition is written.
  */
 record PartitionStrategy(PodTemplateSpec before, PodTemplateSpec after) implements WorkloadStrategy {
 

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Who did what, and what runs where, after some releases; and what records of earlier versions still tell. */
+/** Tests the history and version views after several releases, including records written by earlier versions. */
 class ReleaseHistoryTest {
     private static final AppKey CART = new AppKey("shop", "cart");
 
@@ -75,7 +75,7 @@ class ReleaseHistoryTest {
         assertThat(pay.clusters()).isEqualTo(Map.of("gd9-a", Stage.OLD));
     }
 
-    /** Who asks what was changed tonight wants to hear of it. */
+    /** The history must not depend on message texts, and format 2 lines must yield the same fields. */
     @Test
     void historyDependsOnFieldsAndEarlierLinesGiveTheSameFields() {
         rig.judge = batch -> new CompletableFuture<>();
@@ -108,7 +108,7 @@ class ReleaseHistoryTest {
                 .isEqualTo(facts);
     }
 
-    /** What the history derives from a record whose lines were edited, without the texts that it only passes on. */
+    /** Returns the facts that the history derives from an edited record, omitting texts that it only passes through. */
     private static List<String> facts(String lines, Consumer<ObjectNode> edit) {
         String edited = RecordedEvent.all(lines).stream()
                 .map(event -> (ObjectNode) event.line())
@@ -185,7 +185,7 @@ class ReleaseHistoryTest {
                 .containsExactly("released", "released");
     }
 
-    /** The lines are those that version da4ad3d wrote; of a full record the oldest are gone, and one was edited. */
+    /** The lines are in format 1. The record was full, so the oldest lines are gone, and one line is corrupted. */
     @Test
     void readsRecordsOfEarlierVersionsAndFullOnes() {
         String lines = """

@@ -26,9 +26,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What somebody sees who looks at the clusters alone, beside the process that drives the release. */
+/** Tests the overview that an observer gets from the clusters alone while another process runs the release. */
 class ReleaseOverviewTest {
-    /** How old it may be. */
+    /** The maximum age of the overview. */
     private static final Duration SOON = Duration.ofSeconds(2);
 
     private final Rig rig =
@@ -105,7 +105,7 @@ class ReleaseOverviewTest {
         verdict.complete(new Verdict.Passed());
         begun("cart");
         rig.untilSaid("pause cart for the hand-over");
-        driver.die(); // otherwise it is over before anybody looks
+        driver.die(); // Without the kill, the hand-over would end before the next poll.
         rig.time.advance(SOON);
         assertThat(seen().waiting().text()).contains("gd9-a", "hand-over");
     }
@@ -217,7 +217,7 @@ class ReleaseOverviewTest {
         }
     }
 
-    /** The check of a batch that several clusters share begins when the last of them has its pods. */
+    /** The check of a batch that several clusters share starts when the last of them has its pods. */
     @Test
     void aSharedBatchWaitsForThePodsOfTheSlowestCluster() {
         rig.images.get("nh-a").set("cart:v2", ImageBehaviour.NORMAL.neverReady());

@@ -45,14 +45,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of {@code examples/traffic} in nginx and HAProxy, between a client and a server for each version. */
+/** Runs the files in {@code examples/traffic} in nginx and HAProxy, between a client and one server per version. */
 class ProxyExamplesTest {
     private static final Path EXAMPLES = Path.of("examples/traffic");
-    /** A number with 53 bits does not tell it from the next ones. */
+    /** Large enough that a double, with 53 bits of precision, cannot distinguish it from the following IDs. */
     private static final long FIRST_USER = 861_380_013_800_000_000L;
 
     private static final int USERS = 10_000;
-    /** Requests that fit into the buffers of one connection, with their answers. */
+    /** The number of pipelined requests that fit into one connection's buffers, with their responses. */
     private static final int AT_ONCE = 100;
 
     private static final List<String> FIRST =
@@ -75,8 +75,8 @@ class ProxyExamplesTest {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             exchange.getRequestBody().readAllBytes();
-            // without a body, which would be a packet of its own and wait 40 ms for the client to confirm the one
-            // before
+            // Send no body. It would be a separate packet, delayed 40 ms until the client acknowledges the previous
+            // one.
             exchange.getResponseHeaders().set("Version", version);
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
@@ -126,7 +126,7 @@ class ProxyExamplesTest {
         whoOnceMetTheNewVersionStaysOnItWhateverTheIdIs();
     }
 
-    /** Puts the files where this test may write, and the rules where they look for them. */
+    /** Copies the example files to a writable directory, and writes the rules where they expect them. */
     private void install(String program, String needed) throws IOException {
         assumeTrue(
                 Files.exists(Path.of("/usr/sbin", program)) && Files.exists(Path.of(needed)),
@@ -142,7 +142,7 @@ class ProxyExamplesTest {
                     .replace("/run/grey", folder.toString())
                     .replace("listen 8000", "listen 127.0.0.1:" + port)
                     .replace("bind :8000", "bind 127.0.0.1:" + port)
-                    // new rules are read each second: this test need not wait for it
+                    // The examples reload the rules every second. Shorten that to speed up the test.
                     .replace("core.msleep(1000)", "core.msleep(20)")
                     .replace("ngx.timer.every(1,", "ngx.timer.every(0.02,");
             Files.writeString(folder.resolve(each.getName()), text);
@@ -158,7 +158,7 @@ class ProxyExamplesTest {
                         stable.getAddress().getPort(), canary.getAddress().getPort()));
     }
 
-    /** The command ends when its server listens. */
+    /** The command exits once its server is listening. */
     private void start(String... command) throws Exception {
         Process started = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -205,7 +205,7 @@ class ProxyExamplesTest {
             assertThat(chosen).containsAll(before);
             before = chosen;
         }
-        // as a whole, and not by what stands behind the comma
+        // The whole header value is hashed, not only the part after the comma.
         assertThat(Stream.of("Lin, Mei", "Lin, Tom", "Rossi, Mei", "Rossi, Tom", "Ito, Mei", "Ito, Tom")
                         .filter(id -> answer("", "", "X-User", id).equals("canary")))
                 .containsExactly("Lin, Tom", "Rossi, Tom", "Ito, Mei");
@@ -215,7 +215,7 @@ class ProxyExamplesTest {
         return FIRST.get(user % 10) + "." + LAST.get(user / 10 % 10) + user / 100 + "@mail.test.example";
     }
 
-    /** Sends the requests of all of them before it reads the first answer: one after the other, they mostly wait. */
+    /** Pipelines all requests before reading the first response, because sequential requests would mostly wait. */
     private List<String> onTheNewVersion(List<String> ids) throws IOException {
         try (Socket connection = new Socket(proxy.getHost(), proxy.getPort())) {
             String requests = ids.stream()
@@ -248,7 +248,7 @@ class ProxyExamplesTest {
         }
     }
 
-    /** Writes the rules as a release does, and returns when the proxy has them. */
+    /** Writes the rules as a release does, and returns when the proxy has applied them. */
     private void follow(int percent) throws IOException {
         TrafficPolicy policy = new TrafficPolicy(
                 true,
@@ -286,7 +286,7 @@ class ProxyExamplesTest {
         return "127.0.0.1:" + pod.getAddress().getPort();
     }
 
-    /** Those of 100 users who get the new version. */
+    /** Returns the users, out of 100, who get the new version. */
     private List<Long> chosen(LongFunction<String> body) {
         return LongStream.range(FIRST_USER, FIRST_USER + 100)
                 .filter(id -> answer("", body.apply(id)).equals("canary"))

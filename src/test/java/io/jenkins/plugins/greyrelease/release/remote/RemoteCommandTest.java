@@ -25,13 +25,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Orders that come by a label of the cluster, from somebody who does not drive the release. */
+/** Commands sent through a label by a process that does not own the release. */
 class RemoteCommandTest {
     private final Rig rig = new Rig(71, "gd9-a", "gd9-b").app("cart", 3).settled();
     private ReleaseSpec spec = rig.specs("cart", Rig.pods(1), Rig.rest()).build();
     private final CompletableFuture<Verdict> slow = new CompletableFuture<>();
 
-    /** Waits in the first check. */
+    /** Starts a release and leaves it waiting in its first check. */
     private Release begun() {
         rig.judge =
                 batch -> batch.batch() == 1 && batch.places().get(0).cluster().equals("gd9-a")
@@ -135,7 +135,7 @@ class RemoteCommandTest {
         assertThat(ask(Command.PROMOTE_NOW)).isInstanceOf(Answer.Undriven.class);
         assertThat(rig.time.elapsed().minus(before)).isBetween(Duration.ofSeconds(30), Duration.ofSeconds(40));
         assertThat(first.result()).isNotDone();
-        // a person said so
+        // A user has requested the promotion.
         rig.servers.keySet().forEach(cluster -> rig.invariants.permit(cluster, "cart", Integer.MAX_VALUE));
         ends(rig.again(spec), Outcome.RELEASED, "cart:v2");
     }
@@ -145,7 +145,7 @@ class RemoteCommandTest {
         Release first = begun();
         FaultyCluster line = rig.ports.get("gd9-a");
         line.down();
-        // written while the driver cannot see it
+        // Write the label while the owner cannot see it.
         rig.edit("gd9-a", "cart", cart -> cart.editMetadata()
                 .addToLabels(ReleaseLabels.ASKED, "pause.x7f2k.bob")
                 .endMetadata());
@@ -177,7 +177,7 @@ class RemoteCommandTest {
         RemoteCommand.Wish wish = new RemoteCommand.Wish(Command.PAUSE, "alice", List.of());
         CompletableFuture<Answer> answer =
                 new RemoteCommand(byAnotherLine, Rig.NS, "cart", wish, rig.time, rig.ids()).ask();
-        // an older version, say: it keeps its lease, and knows of no orders
+        // Simulate an owner, such as an older version, that renews its Lease but ignores commands.
         renewLease(7);
         assertThat(end(answer)).isInstanceOfSatisfying(Answer.Unheard.class, unheard -> assertThat(unheard.holder())
                 .startsWith("test/"));

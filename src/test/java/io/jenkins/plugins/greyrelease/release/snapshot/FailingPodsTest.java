@@ -37,7 +37,7 @@ class FailingPodsTest {
         return ((RolloutAction.Failed) end).why();
     }
 
-    /** Back, with all four old pods where they were or replaced, and never fewer than four ready. */
+    /** Rolls back, and asserts that four pods run the old version. */
     private static void goesBack(Sim sim) {
         String uid = sim.stable().getMetadata().getUid();
         assertThat(sim.reach(new RolloutGoal.Back(true)).end()).isEqualTo(End.OLD);

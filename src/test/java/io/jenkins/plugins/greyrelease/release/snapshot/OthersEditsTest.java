@@ -22,14 +22,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Somebody else's hand on a release under way, through the engine: taken over, or paused on with what to do. */
+/**
+ * Edits by other clients during a release, tested through the engine. The release either adopts an edit or pauses and
+ * reports what to do.
+ */
 class OthersEditsTest {
     private static final String A = "gd9-a";
 
     private final Rig rig = new Rig(93, A).app("cart", 6).settled();
     private final ApiServer server = rig.servers.get(A);
 
-    /** In batch 2, its check under way. */
+    /** Starts a release and leaves it in the check of batch 2. */
     private Release inBatchTwo() {
         rig.judge = batch -> batch.batch() == 2
                 ? new CompletableFuture<>()
@@ -200,7 +203,10 @@ class OthersEditsTest {
         goesBack(release, "cart:v1", 6);
     }
 
-    /** As {@code kubectl apply} and Argo CD do: labels, replicas, template as in Git, other fields as they are. */
+    /**
+     * Resets labels, replicas and template to the state in Git and keeps other fields, as {@code kubectl apply} and
+     * Argo CD do.
+     */
     private static void gitOps(Rig rig, int pods, boolean unpauses) {
         Deployment inGit = Rig.deployment("cart", pods, "cart:v1");
         rig.edit(A, "cart", d -> {

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Clusters that are down or gone: going back in the others never waits for them, and a release can end without them.
+ * Clusters that are down or gone. A rollback in the other clusters never waits for them, and a release can end without
+ * them.
  */
 class ExcludedClusterTest {
     private static final String A = "gd9-a";
@@ -40,7 +41,7 @@ class ExcludedClusterTest {
         return rig.specs("cart", Rig.pods(1), Rig.rest()).image(image);
     }
 
-    /** Stands in the check of the first batch in this cluster. */
+    /** Starts a release and leaves it in the check of the first batch in this cluster. */
     private Release until(String cluster) {
         rig.judge = batch -> batch.places().get(0).cluster().equals(cluster)
                 ? new CompletableFuture<>()
@@ -54,13 +55,13 @@ class ExcludedClusterTest {
         rig.judge = batch -> CompletableFuture.completedFuture(new Verdict.Passed());
     }
 
-    /** Until the release has noticed, and another cluster is locked where this one was the only one. */
+    /** Takes a cluster down, and waits until the release has noticed and has locked another cluster if necessary. */
     private void down(String cluster) {
         rig.ports.get(cluster).down();
         rig.time.advance(Duration.ofMinutes(2));
     }
 
-    /** Another way to a cluster; C is down for everybody. */
+    /** Returns a separate connection to a cluster. Cluster C is down on every connection. */
     private Cluster other(String cluster) {
         FaultyCluster port = rig.port(cluster);
         if (cluster.equals(C)) {
@@ -150,7 +151,7 @@ class ExcludedClusterTest {
                 .containsExactly(org.assertj.core.groups.Tuple.tuple(B, release.id()));
         rig.ports.get(B).up();
 
-        // the same order again is a release of its own there, with its checks
+        // Repeating the same request starts a separate release in that cluster, with its own checks.
         int before = rig.checks.size();
         assertThat(rig.end(rig.again(spec)).outcome()).as(rig::tail).isEqualTo(Outcome.RELEASED);
         assertThat(rig.checks.size() - before).isEqualTo(2);
@@ -212,7 +213,7 @@ class ExcludedClusterTest {
     void whoeverStillDrivesTheReleaseThatWentOnWithoutAClusterEndsIt() {
         Release release = until(C);
         down(C);
-        // its process hangs and lets its leases expire, but is not dead
+        // The process is still alive, but is cut off and lets its Leases expire.
         rig.ports.get(A).down();
         rig.ports.get(B).down();
         rig.time.advance(Duration.ofMinutes(1));

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What happens to a field that a later version adds to a group; {@link PlanHashTest} has today's. */
+/** Tests fields that a later version adds to a group. {@link PlanHashTest} covers the current fields. */
 class GroupFieldsTest {
     private static final Later DEFAULT = new Later(Duration.ZERO, 3, false, OnFailure.PAUSE, Optional.empty());
     private static final Later OTHER =
             new Later(Duration.ofMinutes(1), 4, true, OnFailure.ROLLBACK, Optional.of(Duration.ofHours(2)));
 
-    /** Only the first field was there before. */
+    /** Only the first field existed in format 1. */
     record Later(Duration soak, int attempts, boolean quiet, OnFailure then, Optional<Duration> most) {}
 
     private static ObjectNode written(Later group) {
@@ -55,7 +55,7 @@ class GroupFieldsTest {
                 .hasMessage("\"explode\" is no OnFailure");
     }
 
-    /** Others would be written as text that cannot be read back. */
+    /** Other types would be written as strings that cannot be read back. */
     @ParameterizedTest
     @ValueSource(classes = {PodLimits.class, Timing.class, FailurePolicy.class})
     void everyFieldHasATypeThatIsReadBack(Class<?> group) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A way back ends with one version in all clusters, whatever happened before it. */
+/** A rollback ends with the same version in all clusters, whatever happened before it. */
 class OneVersionBackTest {
     private static final String A = "gd9-a";
     private static final String B = "gd9-b";
@@ -165,7 +165,7 @@ class OneVersionBackTest {
         rig.rollouts(life).start(spec, rig, Releases.IfBusy.REFUSE);
         rig.untilSaid("WROTE gd9-a create canary");
         life.die();
-        // da4ad3d named it by the order alone
+        // Format 1 hashed only the request, without the resolved target.
         rig.edit(A, "cart", stable -> stable.editMetadata()
                 .addToLabels(
                         ReleaseLabels.PLAN,

@@ -12,8 +12,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
- * Labels in clusters and votes of people hold these hashes, and records hold these lines. Never change one: a release
- * that is under way would not be found again. A new parameter joins hash and record only where it is not at its
+ * Cluster labels and votes store these hashes, and records store these lines. Never change them, or a release in
+ * progress would not be found again. A new parameter is included in the hash and the record only if it is not at its
  * default.
  */
 class PlanHashTest {
@@ -22,7 +22,7 @@ class PlanHashTest {
         return Specs.of("cart").build();
     }
 
-    /** With no parameter at its default. */
+    /** A specification with no parameter at its default. */
     private static ReleaseSpec unusual() {
         return Specs.of("cart")
                 .image("app", "r/cart:2")

@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Apps of all shapes: containers, images, secrets, labels. */
+/** Releases apps with different containers, images, secrets and labels. */
 class PodShapesTest {
     private static final String A = "gd9-a";
     private static final String DIGEST =
@@ -174,7 +174,7 @@ class PodShapesTest {
                 .startsWith("no tag: container server gets cart, which is whatever 'latest' is when a pod starts");
     }
 
-    /** It changed one container alone, and had locked the app for that when it died. */
+    /** Format 1 changed only one container. Its process died after locking the app for that template. */
     @Test
     void aReleaseThatVersionDa4ad3dBeganEndsWithTheTemplateThatItMeant() {
         Rig rig = new Rig(51, A)
@@ -270,7 +270,7 @@ class PodShapesTest {
                                 .build());
     }
 
-    /** Whose own labels, pods' labels and selector are these. */
+    /** Releases a Deployment with these labels, pod labels and selector. */
     private static void releasedWith(Map<String, String> own, Map<String, String> pods, LabelSelector selector) {
         Deployment cart = new DeploymentBuilder(Rig.deployment("cart", 3, "cart:v1"))
                 .editMetadata()

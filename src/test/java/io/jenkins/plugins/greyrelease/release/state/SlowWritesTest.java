@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Admission webhooks that take their time, or never answer. */
+/** Admission webhooks that are slow or never respond. */
 class SlowWritesTest {
     private static final String SLOW = "gd9-a";
     private static final Predicate<PortCall> OF_APPS =
             call -> call.write() && call.kind().group().equals("apps");
-    /** Longer than any client waits. */
+    /** Longer than any client timeout. */
     private static final FaultEffect DEAD = new FaultEffect.Admission(Duration.ofHours(1));
 
     private final Rig rig = new Rig(151, SLOW).app("cart", 3).settled();
@@ -40,7 +40,7 @@ class SlowWritesTest {
         rig.assertClean(SLOW, "cart", outcome == Outcome.RELEASED ? "cart:v2" : "cart:v1", 3);
     }
 
-    /** What was said within half a minute from now. */
+    /** Advances time by half a minute, and returns the events logged in that period. */
     private String soonSaid() {
         int before = rig.log.size();
         rig.time.advance(Duration.ofSeconds(30));

@@ -13,7 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SurgeLimitsTest {
 
-    /** Own maxSurge and maxUnavailable, what was asked for, and what is agreed. */
+    /**
+     * The columns are pairs of maxSurge and maxUnavailable: the Deployment's, the requested, and the effective values.
+     */
     @ParameterizedTest
     @CsvSource({
         "25%, 25%, , , 25%, 0",

@@ -17,18 +17,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Somebody else's hand between any two writes of the hand-over, on simulated controllers. */
+/** Edits by another client between any two writes of the hand-over, on simulated controllers. */
 class WrongTurnTest {
     private static final RolloutGoal PROMOTE = new RolloutGoal.Promote();
     private static final int PODS = 4;
     private static final String BEGIN = "for the hand-over";
 
-    /** The writes of a hand-over of two earlier versions, from the first pause to the labels' end. */
+    /**
+     * The write numbers of a hand-over with two earlier revisions, from pausing the Deployment to removing the labels.
+     */
     static IntStream writes() {
         return IntStream.rangeClosed(1, 10);
     }
 
-    /** A hand-over in which {@code turn} happens after its n-th write. */
+    /** Sets up a hand-over in which the given edit runs after the n-th write. */
     private static Sim disturbed(int n, java.util.function.Consumer<Sim> turn) {
         Sim sim = Sim.whole(n, PODS, "cart:v0", "cart:v1");
         int[] done = {0};
@@ -65,7 +67,7 @@ class WrongTurnTest {
         assertThat(sim.living()).as(sim::tail).isEqualTo(before);
     }
 
-    /** Until the canary is gone the release stops; after that the edit is an ordinary roll-out of the owner's. */
+    /** While the canary exists, the edit stops the release. Afterwards it is an ordinary rollout by the user. */
     @ParameterizedTest
     @MethodSource("writes")
     void anotherTemplateIsNotOverwritten(int n) {
