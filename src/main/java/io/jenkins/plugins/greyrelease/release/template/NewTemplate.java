@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The pod template that a {@link Change} names, without a merge. {@link RequestedTemplate} merges it into what a
- * cluster runs.
+ * Resolves the pod template that a {@link Change} specifies, without merging. {@link RequestedTemplate} merges the
+ * result into the cluster's live template.
  */
 public final class NewTemplate {
     private NewTemplate() {}
 
     /**
-     * @param owned the workload's revisions, for a change back to an earlier version
-     * @param problems gets a line if there is no such template
+     * @param owned the workload's revisions, needed for a rollback to an earlier version
+     * @param problems receives an error if the template does not exist
      * @return empty if problems were added
      */
     public static Optional<PodTemplateSpec> of(
@@ -35,7 +35,7 @@ public final class NewTemplate {
         return earlier((Change.Earlier) change, stable, owned, problems);
     }
 
-    /** The template of the version that was chosen for all clusters. */
+    /** Finds the template of the rollback target that was chosen for all clusters. */
     private static Optional<PodTemplateSpec> earlier(
             Change.Earlier change, HasMetadata stable, List<WorkloadRevision> owned, Problems problems) {
         RevisionHistory past = RevisionHistory.of("", stable, owned);
@@ -56,7 +56,7 @@ public final class NewTemplate {
         return found;
     }
 
-    /** The newest other revision in this cluster: the meaning of a rollback in format 1. */
+    /** Finds the newest other revision in this cluster, which is how format 1 defines a rollback. */
     private static Optional<PodTemplateSpec> ownEarlier(Change.Earlier change, RevisionHistory past) {
         return past.before().stream()
                 .filter(each -> change.to()

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The fields of a pod template that server-side apply has set. It writes no annotation; {@code managedFields} say which
- * fields belong to the manager that applied them, and to no other.
+ * The fields of a pod template that were set by server-side apply. Server-side apply writes no last-applied annotation,
+ * so this class reads {@code managedFields} to find the fields that only the applying manager owns.
  *
- * <p>Example of how they are written: {@code {f:containers: {k:{"name":"cart"}: {.: {}, f:image: {}}}}}.
+ * <p>Example of the format: {@code {f:containers: {k:{"name":"cart"}: {.: {}, f:image: {}}}}}.
  */
 final class OwnedFields {
     private static final String FIELD = "f:";
@@ -50,11 +50,12 @@ final class OwnedFields {
     }
 
     /**
-     * Adds these fields to those that were applied before, for {@link ApplyMerge}.
+     * Adds the owned fields to the last-applied fields, as input for {@link ApplyMerge}.
      *
-     * @param before gets their names
-     * @param file gets an empty object or list where it no longer has one but others have fields in it that stay
-     * @param now the template that is there
+     * @param before the last-applied template, which receives the field names
+     * @param file the manifest's template. Where it omits an object or list, it receives an empty one, so that the
+     *     fields of other managers are kept
+     * @param now the live template
      */
     void addTo(ObjectNode before, ObjectNode file, JsonNode now) {
         addTo(applied, before, file, now);

@@ -18,12 +18,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The pod template of a Deployment after a patch, which may change anything but what a release stands on. Pure. */
+/**
+ * Applies a patch to the pod template of a Deployment. The patch may change anything except the fields that a release
+ * depends on. Pure.
+ */
 final class PatchedTemplate {
     private PatchedTemplate() {}
 
     /**
-     * @param problems gets a line for each thing that must not be patched
+     * @param problems receives an error for each forbidden change
      * @return empty if problems were added
      */
     static Optional<PodTemplateSpec> of(TemplatePatch patch, HasMetadata stable, Problems problems) {

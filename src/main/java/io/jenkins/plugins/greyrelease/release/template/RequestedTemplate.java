@@ -21,16 +21,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The pod template that a {@link Change} leads to in one cluster. A manifest is merged as {@code kubectl apply} does:
- * fields that others set stay.
+ * Computes the pod template that results from a {@link Change} in one cluster. A manifest is merged as by
+ * {@code kubectl apply}, so fields set by other clients are kept.
  */
 public final class RequestedTemplate {
     private RequestedTemplate() {}
 
     /**
-     * Returns the template.
-     *
-     * @param problems gets a line if there is no such template
+     * @param problems receives an error if the template does not exist
      * @return empty if problems were added
      */
     public static CompletableFuture<Optional<PodTemplateSpec>> of(
@@ -52,7 +50,9 @@ public final class RequestedTemplate {
                 configured(plain(change, stable, owned, problems), change, stable, problems));
     }
 
-    /** Whether the change names the version that a release under way replaces, judged from the Deployment alone. */
+    /**
+     * Whether the change specifies the version that the release in progress is replacing, based only on the Deployment.
+     */
     public static boolean isOrigin(Change change, HasMetadata stable) {
         Problems unsaid = new Problems();
         Optional<PodTemplateSpec> wanted = change.code().orElse(null) instanceof Change.Manifest manifest
@@ -63,7 +63,7 @@ public final class RequestedTemplate {
                 .isPresent();
     }
 
-    /** What comes without a manifest: the template that runs, patched, with its new image. */
+    /** Handles a change without a manifest: applies the patch and the new image to the live template. */
     private static Optional<PodTemplateSpec> plain(
             Change change, HasMetadata stable, List<WorkloadRevision> owned, Problems problems) {
         if (change.patch().isPresent()) {
@@ -81,7 +81,9 @@ public final class RequestedTemplate {
                 : NewTemplate.of(change.code().get(), stable, owned, problems);
     }
 
-    /** The template with its configuration: the new one, or else the one that runs. */
+    /**
+     * Points the template to the new configuration if the change has one, and otherwise to the current configuration.
+     */
     private static Optional<PodTemplateSpec> configured(
             Optional<PodTemplateSpec> template, Change change, HasMetadata stable, Problems problems) {
         String app = stable.getMetadata().getName();

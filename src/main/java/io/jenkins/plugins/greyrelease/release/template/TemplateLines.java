@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The lines in which two pod templates differ, for people who approve the new one. Each has its whole path, in which
- * the items of a list stand by name: {@code + spec.containers.cart.env.LOG_LEVEL: debug}. What looks like a secret is
- * hidden where people write texts of their own. Pure.
+ * Formats the diff between two pod templates for approvers. Each line has the full field path, with list items
+ * identified by name: {@code + spec.containers.cart.env.LOG_LEVEL: debug}. In free-form fields, values that look like
+ * secrets are redacted. Pure.
  */
 public final class TemplateLines {
     private static final Pattern TEXTS = Pattern.compile(".*\\.(env|args|command|annotations|httpHeaders)\\b.*");
@@ -25,7 +25,7 @@ public final class TemplateLines {
 
     private TemplateLines() {}
 
-    /** For each field that changes the old line, if there is one, and the new one. */
+    /** Returns the old and the new line of each changed field, where they exist. */
     public static List<String> of(PodTemplateSpec before, PodTemplateSpec after) {
         SortedMap<String, String> old = lines(before);
         SortedMap<String, String> fresh = lines(after);
@@ -58,7 +58,7 @@ public final class TemplateLines {
         return lines;
     }
 
-    /** @param name of the field, which decides how the items of a list are told apart */
+    /** @param name the field name, which determines the merge key of list items */
     private static void collect(String path, String name, JsonNode node, Map<String, String> lines) {
         if (node.isArray() && !node.isEmpty()) {
             boolean keyed = ApplyMerge.hasKeys(name, node);
@@ -75,12 +75,14 @@ public final class TemplateLines {
         }
     }
 
-    /** {@code .cart}, or {@code [topology.kubernetes.io/zone]} where dots would mislead. */
+    /**
+     * Formats a key as {@code .cart}, or as {@code [topology.kubernetes.io/zone]} if dot notation would be ambiguous.
+     */
     private static String named(String key) {
         return key.matches("[^./]+") ? "." + key : "[" + key + "]";
     }
 
-    /** The path says the key already; a variable is one line. */
+    /** Omits the item's key, which is already in the path, and puts an environment variable on a single line. */
     private static void item(String path, String list, JsonNode item, Map<String, String> lines) {
         List<Map.Entry<String, JsonNode>> others = item.properties().stream()
                 .filter(field -> !ApplyMerge.isKey(list, field.getKey()))

@@ -18,11 +18,10 @@ import java.util.TreeMap;
 
 /**
  * Fields outside the pod template that differ between a manifest and a cluster's Deployment. A release does not change
- * them, because a rollback could not restore them. Defaults and fields that the manifest does not have are no
- * differences. Pure.
+ * them, because a rollback could not restore them. Defaults and fields that the manifest omits are ignored. Pure.
  *
- * @param differences each in words; values of annotations, which may hold secrets, are not shown
- * @param commands that apply these fields, ready for a shell
+ * @param differences a description of each difference. Annotation values are omitted, because they may contain secrets
+ * @param commands shell commands that apply these fields
  */
 public record UnappliedFields(List<String> differences, List<String> commands) {
     public static final UnappliedFields NOTHING = new UnappliedFields(List.of(), List.of());
@@ -36,10 +35,10 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
     }
 
     /**
-     * Compares.
+     * Compares the manifest with the live Deployment.
      *
-     * @param pods that the app wants, while a release is under way as well
-     * @param autoscalers if there is one, it sets the number of pods
+     * @param pods the app's desired replica count, even during a release
+     * @param autoscalers the app's autoscalers; if there are any, the manifest's replica count is ignored
      */
     public static UnappliedFields of(Change change, HasMetadata stable, int pods, Autoscalers autoscalers) {
         if (!(change.code().orElse(null) instanceof Change.Manifest manifest)) {
@@ -58,13 +57,13 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
             file.remove("replicas");
         }
         if (Workloads.label(stable, ReleaseLabels.RELEASE).length() > 0) {
-            // a release under way pauses it itself
+            // The release in progress sets spec.paused itself.
             file.remove("paused");
         }
         ObjectNode patch = Json.createObjectNode();
         ObjectNode spec = differing("", file, now, differences);
         if (spec.path("strategy").has("type")) {
-            // The settings of the other strategy type have to go.
+            // Remove the settings of the previous strategy type.
             now.path("strategy").fieldNames().forEachRemaining(name -> {
                 if (!file.path("strategy").has(name)) {
                     spec.withObjectProperty("strategy").putNull(name);
@@ -98,7 +97,7 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
         return new UnappliedFields(differences, commands);
     }
 
-    /** The fields of the file that differ in the cluster, as a merge patch. */
+    /** Returns a merge patch with the manifest fields that differ from the live object. */
     private static ObjectNode differing(String path, JsonNode file, JsonNode now, List<String> differences) {
         ObjectNode patch = Json.createObjectNode();
         file.properties().forEach(field -> {
@@ -119,7 +118,7 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
         return patch;
     }
 
-    /** The server leaves out what is false, 0 or empty. */
+    /** The API server omits values that are false, 0 or empty. */
     private static boolean isDefault(JsonNode value) {
         return value.isNull() || value.asText().isEmpty() || !value.asBoolean(true);
     }
@@ -137,7 +136,10 @@ public record UnappliedFields(List<String> differences, List<String> commands) {
         return some == null ? new TreeMap<>() : new TreeMap<>(some);
     }
 
-    /** {@code  team="$(kubectl create …)"}: the shell takes the value from the file, so that it is not shown. */
+    /**
+     * Builds an argument such as {@code team="$(kubectl create …)"}. The shell reads the value from the file, so the
+     * value is never displayed.
+     */
     private static String fromFile(Change.Manifest manifest, String annotation) {
         String template = "{{if eq .kind \"" + manifest.workload().getKind() + "\"}}{{if eq .metadata.name \""
                 + manifest.workload().getMetadata().getName() + "\"}}{{index .metadata.annotations \"" + annotation

@@ -1,4 +1,4 @@
 /**
- * The pod template that a release brings: a new image, or a manifest merged as {@code kubectl apply} merges it. Pure.
+ * Computes the pod template of a release from a new image, or from a manifest merged as by {@code kubectl apply}. Pure.
  */
 package io.jenkins.plugins.greyrelease.release.template;

@@ -29,9 +29,9 @@ final class AddedRules {
     }
 
     /**
-     * An added rule leads to one version only. So does a divided rule from which a user has removed a reference, and
-     * that rule must stay. The note tells them apart. Without it, an added rule differs from its original in one
-     * condition.
+     * An added rule targets only one version. The same is true of a split rule from which a user has removed a backend,
+     * but that rule must be kept. The {@link RouteNote} distinguishes the two cases. Without a note, a rule counts as
+     * added if it differs from a split rule in only one condition.
      */
     boolean isAdded(int index) {
         JsonNode rule = route.rules().get(index);
@@ -50,7 +50,7 @@ final class AddedRules {
                                 conditions(rule).stream().anyMatch(each -> differsIn(rule, original, each)));
     }
 
-    /** The versions to which a rule leads through Services of this release. */
+    /** The versions that a rule targets through this release's Services. */
     Set<Track> tracks(JsonNode rule) {
         return route.refs(rule).stream().flatMap(ref -> track(ref).stream()).collect(Collectors.toSet());
     }
@@ -74,8 +74,8 @@ final class AddedRules {
     }
 
     /**
-     * Format 2 took its own rule in a VirtualService for the user's when the added header did not sort last, and
-     * divided it. Such a rule has no name, stands directly before its original, and does the same as the original.
+     * In a VirtualService, format 2 mistook an added rule for a user's rule if the added header did not sort last, and
+     * split it. Such a rule has no name, directly precedes its original, and has the same effect as the original.
      */
     private boolean isRedividedCopy(int index) {
         JsonNode rule = route.rules().get(index);

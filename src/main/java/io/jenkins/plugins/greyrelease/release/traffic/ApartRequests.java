@@ -4,13 +4,13 @@ import io.jenkins.plugins.greyrelease.release.traffic.RouteRules.Apart;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The requests that go to one version whatever the weights are, as rules of a route tell them. */
+/** Lists the route matches for requests that go to a fixed version regardless of the weights. */
 final class ApartRequests {
     private ApartRequests() {}
 
     /**
-     * Users are told by three rules: who is chosen gets the new version, who has another id the old one, and requests
-     * without an id are left to the weights.
+     * Routing by user has three cases: selected IDs go to the new version, all other IDs go to the old version, and
+     * requests without an ID follow the weights.
      */
     static List<Apart> of(Division division) {
         List<Apart> apart = new ArrayList<>();

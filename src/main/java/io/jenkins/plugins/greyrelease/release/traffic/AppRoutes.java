@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How requests reach an app in one cluster, as one release sees it.
+ * One release's view of the routes and Services of an app in one cluster.
  *
- * @param heard by the name of a route, the epoch that each gateway pod reported last, see {@link RouteProbe}; empty for
- *     a pod that reported none
- * @param since the monotonic time of the last change to {@link #state} that this process saw
- * @param copiedAt the monotonic time at which this process last saw a copy of a policy appear or disappear
+ * @param heard for each route name, the epoch that each gateway pod last reported (see {@link RouteProbe}), or an empty
+ *     string for a pod that has not reported one
+ * @param since the monotonic time at which this process last observed a change to {@link #state}
+ * @param copiedAt the monotonic time at which this process last observed a policy copy being created or deleted
  */
 public record AppRoutes(
         TrafficObjects objects,
@@ -30,7 +30,7 @@ public record AppRoutes(
         Map<String, List<String>> heard,
         Duration since,
         Duration copiedAt) {
-    /** For a release that does not change routes. */
+    /** The value for a release that does not change routes. */
     public static final AppRoutes NONE =
             of(TrafficObjects.NONE, new AppServices("", List.of(), Map.of(), Map.of()), Map.of());
 
@@ -38,17 +38,17 @@ public record AppRoutes(
         heard = Map.copyOf(heard);
     }
 
-    /** Without the times of the last changes. */
+    /** Creates an instance with both change times set to zero. */
     public static AppRoutes of(TrafficObjects objects, AppServices services, Map<String, List<String>> heard) {
         return new AppRoutes(objects, services, heard, Duration.ZERO, Duration.ZERO);
     }
 
-    /** The same with the times of the last changes. */
+    /** Returns a copy with the given change times. */
     public AppRoutes changedAt(Duration routed, Duration copied) {
         return new AppRoutes(objects, services, heard, routed, copied);
     }
 
-    /** The Services and subsets that lead to the app's pods, each with the other workloads that it leads to. */
+    /** Maps each Service or subset that selects the app's pods to the other workloads that it also selects. */
     public Map<Target, List<String>> targets() {
         Map<Target, List<String>> targets = new LinkedHashMap<>();
         for (Service own : services.own()) {
@@ -90,7 +90,7 @@ public record AppRoutes(
                 .toList();
     }
 
-    /** The copies of policies that this release made. */
+    /** The policy copies that this release created. */
     public List<Policy> copies() {
         return objects.policies().stream()
                 .filter(policy -> VersionServices.isReleases(policy.object(), services.release()))
@@ -98,8 +98,9 @@ public record AppRoutes(
     }
 
     /**
-     * The targets that the release divides: those that lead to this app alone. A target that is already divided stays
-     * so when another workload joins it, because joining it would expose the new version.
+     * The targets whose traffic the release splits, which are those that select only this app. A target that is already
+     * split stays split if it starts to select another workload, because undoing the split would expose the new
+     * version.
      */
     public VersionNames names() {
         Map<Target, List<String>> targets = targets();
@@ -122,7 +123,7 @@ public record AppRoutes(
         return read;
     }
 
-    /** Reads the routes with every target that leads to the app or that the release has generated Services for. */
+    /** Parses the routes for every target that selects the app or for which the release has generated Services. */
     public List<TrafficRoute<?>> readAll() {
         if (objects.routes().isEmpty()) {
             return List.of();
@@ -132,7 +133,7 @@ public record AppRoutes(
         return read(VersionNames.of(services.release(), all));
     }
 
-    /** The targets of the app to which a route sends requests, among those with which it was read. */
+    /** The app's targets to which a route sends requests, limited to the targets for which the route was parsed. */
     public List<Target> targetsOf(TrafficRoute<?> route) {
         if (route instanceof RuleRoute rules) {
             return rules.targets();
@@ -149,14 +150,17 @@ public record AppRoutes(
                 .toList();
     }
 
-    /** The Services from which a release generates one for each version: the routed ones, then the switched ones. */
+    /**
+     * The Services for which a release generates per-version Services: first those used by routes, then those that are
+     * switched.
+     */
     public List<Service> inUse(List<TrafficRoute<?>> routes, List<Service> switched) {
         return Stream.concat(routedBy(routes).stream(), switched.stream())
                 .distinct()
                 .toList();
     }
 
-    /** The app's Services to which any of these routes sends requests. */
+    /** The app's Services to which any of the given routes sends requests. */
     public List<Service> routedBy(List<TrafficRoute<?>> routes) {
         Set<String> routed = routes.stream()
                 .flatMap(route -> targetsOf(route).stream())
@@ -168,9 +172,9 @@ public record AppRoutes(
     }
 
     /**
-     * The Services that a blue-green release switches. Where routes lead to the app, these are only the Services that
-     * are exposed outside the cluster: a pin also hides the new pods from a ServiceMonitor. A Service that selects
-     * another workload is never pinned, because that workload would lose its endpoints.
+     * The Services that a blue-green release switches. If the app has routes, only Services exposed outside the cluster
+     * are switched, because pinning a selector also hides the new pods from a ServiceMonitor. A Service that also
+     * selects another workload is never pinned, because that workload would lose its endpoints.
      */
     public List<Service> switchable(boolean hasRoutes) {
         List<Service> pinned = services.pinned();
@@ -181,7 +185,7 @@ public record AppRoutes(
                 .toList();
     }
 
-    /** The share of requests, 0 to 1, that routes send to the new version; null if no route is divided. */
+    /** The fraction of requests, 0 to 1, that routes send to the new version, or null if no route is split. */
     public Double share() {
         OptionalInt tenths =
                 readAll().stream().flatMapToInt(route -> route.share().stream()).findFirst();
@@ -194,8 +198,8 @@ public record AppRoutes(
     }
 
     /**
-     * Everything that gateways need time to apply for this app. Of a route's status, it includes only which Gateways
-     * have not read the route, because gateways rewrite the rest all the time.
+     * The app's routing state that gateways need time to apply. From a route's status it includes only the Gateways
+     * that have not observed the route, because gateways constantly rewrite the other status fields.
      */
     public Map<String, Object> state() {
         Map<String, Object> state = new HashMap<>();

@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 /**
  * Distinguishes the Services of an app from those of other apps and from those that a release generated.
  *
- * @param candidates Services with a selector. Sharing a label with the app's pods does not make one a Service of the
- *     app
- * @param podLabels the labels that the pods of both versions have
- * @param endpoints by the name of a Service, the template hashes of the app's pods that are ready in it
+ * @param candidates Services with a selector. A candidate does not belong to the app merely because it shares a label
+ *     with the app's pods
+ * @param podLabels the labels common to the pods of both versions
+ * @param endpoints for each Service name, the template hashes of the app's pods that are ready endpoints
  */
 public record AppServices(
         String release, List<Service> candidates, Map<String, String> podLabels, Map<String, Set<String>> endpoints) {
@@ -23,7 +23,10 @@ public record AppServices(
         endpoints = Map.copyOf(endpoints);
     }
 
-    /** The user's Services that select the pods of both versions, or would without this release's pin. */
+    /**
+     * The user's Services that select the pods of both versions, or would do so if this release had not pinned their
+     * selectors.
+     */
     public List<Service> own() {
         return candidates.stream()
                 .filter(service -> !VersionServices.isAnyReleases(service))
@@ -51,7 +54,7 @@ public record AppServices(
                 .findFirst();
     }
 
-    /** The names of the Services from which this release generated others. */
+    /** The names of the Services from which this release generated per-version Services. */
     Set<String> origins() {
         return generated().stream()
                 .map(service -> names().origin(service.getMetadata().getName()))
@@ -62,12 +65,12 @@ public record AppServices(
         return new VersionNames(release, Set.of());
     }
 
-    /** The Services that this release pinned. In a release of format 2, they can belong to other apps. */
+    /** The Services that this release pinned to one version. In format 2, these can belong to other apps. */
     public List<Service> pinned() {
         return candidates.stream().filter(this::isPinned).toList();
     }
 
-    /** Format 2 did not mark a pinned Service, but it generated Services from it first. */
+    /** Format 2 did not mark pinned Services, but it always generated per-version Services before pinning. */
     private boolean isPinned(Service service) {
         return ServicePins.isMarked(service, release)
                 || ServicePins.hash(service).isPresent()

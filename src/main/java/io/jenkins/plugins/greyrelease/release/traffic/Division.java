@@ -5,27 +5,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How the requests for an app are divided between its two versions.
+ * The traffic split between the two versions of an app.
  *
- * @param share tenths of a percent for the new version, of the requests that the other fields leave
+ * @param share the new version's share, in tenths of a percent, of the requests that the other fields do not assign
  * @param match requests that always go to the new version
- * @param mirror percent of the requests for the old version that are copied to the new one
- * @param users those that are on the new version; all others with an id are on the old one
+ * @param mirror the percentage of the old version's requests that is mirrored to the new version
+ * @param users the users on the new version; all other users with an ID stay on the old version
  */
 public record Division(int share, int mirror, List<RequestMatch> match, Optional<UserShare> users) {
     public Division {
         match = List.copyOf(match);
     }
 
-    /** By the share alone. */
+    /** Creates a split by weight only. */
     public static Division of(int share) {
         return new Division(share, 0, List.of(), Optional.empty());
     }
 
     /**
-     * As asked for a batch.
+     * Creates the split that the policy specifies for a batch.
      *
-     * @param batch from 1; 0: before the first one is whole
+     * @param batch the batch number, starting at 1, or 0 until the first batch is complete
      */
     public static Division of(int share, TrafficPolicy policy, int batch) {
         List<RequestMatch> match = policy.match().stream()
@@ -41,7 +41,7 @@ public record Division(int share, int mirror, List<RequestMatch> match, Optional
                 share, policy.mirror(), match, Optional.of(new UserShare(by[0], by[1], policy.ids(), percent)));
     }
 
-    /** The same with another percentage of the users on the new version. */
+    /** Returns a copy with a different percentage of users on the new version. */
     Division withUsers(int percent) {
         return new Division(
                 share, mirror, match, users.map(each -> new UserShare(each.in(), each.name(), each.ids(), percent)));

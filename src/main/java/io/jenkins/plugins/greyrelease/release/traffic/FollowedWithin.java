@@ -12,7 +12,10 @@ import java.util.Optional;
 public final class FollowedWithin {
     static final String LABEL = ReleaseLabels.MANAGER + "/followed-within";
 
-    /** A route's conditions were true 0.03 s after a write, and Traefik 3.6 applied it up to 2.7 s later. */
+    /**
+     * In measurements, a route's conditions were true 0.03 s after a write, but Traefik 3.6 took up to 2.7 s longer to
+     * apply it.
+     */
     public static final Duration DEFAULT = Duration.ofSeconds(10);
 
     private FollowedWithin() {}
@@ -22,7 +25,7 @@ public final class FollowedWithin {
         return parse(object).orElse(DEFAULT);
     }
 
-    /** @param name of the object, for the message */
+    /** @param name the object's name, for the error message */
     public static Optional<String> problem(HasMetadata object, String name) {
         return parse(object).isPresent()
                 ? Optional.empty()
@@ -39,7 +42,7 @@ public final class FollowedWithin {
         try {
             return Optional.of(Durations.parse(labels.get(LABEL)));
         } catch (IllegalArgumentException e) {
-            // problem() reports the value
+            // problem() reports the invalid value.
             return Optional.empty();
         }
     }

@@ -25,12 +25,12 @@ public final class FoundRoute<T extends HasMetadata> {
         return object;
     }
 
-    /** This route if a fresh read returned the same object; otherwise the object that was read. */
+    /** Returns this instance, with its cache, if the given object is unchanged; otherwise wraps the given object. */
     public FoundRoute<T> orNewer(T read) {
         return read.equals(object) ? this : new FoundRoute<>(backend, read);
     }
 
-    /** Reads the route for one release. */
+    /** Parses the route for one release. */
     public TrafficRoute<T> read(VersionNames names) {
         return parsed.computeIfAbsent(names, first -> backend.read(object, names));
     }

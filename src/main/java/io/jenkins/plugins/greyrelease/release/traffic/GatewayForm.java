@@ -79,7 +79,7 @@ record GatewayForm() implements RouteForm {
         return ref.deepCopy().put("name", service);
     }
 
-    /** Copies of all requests name no percentage: not every Gateway knows one. */
+    /** Omits the percentage when mirroring all requests, because not every Gateway supports that field. */
     @Override
     public void mirror(ObjectNode rule, ObjectNode ref, int percent) {
         ObjectNode copies =

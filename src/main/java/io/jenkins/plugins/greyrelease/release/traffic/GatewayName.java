@@ -1,4 +1,4 @@
 package io.jenkins.plugins.greyrelease.release.traffic;
 
-/** A Gateway to which a route belongs. */
+/** Identifies a parent Gateway of a route. */
 public record GatewayName(String namespace, String name) {}

@@ -1,12 +1,12 @@
 package io.jenkins.plugins.greyrelease.release.traffic;
 
 /**
- * What a rule of a route demands of a request: a header or a query parameter of this value. A cookie is a header
- * {@code Cookie} of a certain form.
+ * A route rule's condition on a header or query parameter. A cookie is matched with a regular expression on the
+ * {@code Cookie} header.
  *
- * @param isQuery whether it is a query parameter
- * @param value the value, or a regular expression for the whole of it
- * @param isPattern which of the two
+ * @param isQuery true for a query parameter, false for a header
+ * @param value the exact value, or a regular expression for the whole value
+ * @param isPattern whether the value is a regular expression
  */
 record HeaderMatch(boolean isQuery, String name, String value, boolean isPattern) {
     static HeaderMatch of(RequestMatch match) {
@@ -16,7 +16,7 @@ record HeaderMatch(boolean isQuery, String name, String value, boolean isPattern
     }
 
     /**
-     * Requests whose header or cookie has this form.
+     * Matches a header or cookie against a regular expression.
      *
      * @param in {@code header} or {@code cookie}
      * @param form a regular expression without anchors
@@ -40,18 +40,18 @@ record HeaderMatch(boolean isQuery, String name, String value, boolean isPattern
         return hasSameName(other) && !isPattern && !other.isPattern && !value.equals(other.value);
     }
 
-    /** {@code the header X-Canary}. */
+    /** Returns a description such as {@code the header X-Canary}. */
     String describe() {
         return (isQuery ? "the query parameter " : "the header ") + name;
     }
 
-    /** A request has all its cookies in one header; the value of one ends where the next one begins. */
+    /** All cookies share one header, so the pattern for a value must not match past the next semicolon. */
     private static HeaderMatch cookie(String name, String form) {
         String own = form.replace(".*", "[^;]*").replace(".+", "[^;]+");
         return new HeaderMatch(false, "Cookie", "^(.*; *)?" + quoted(name) + "=" + own + "(;.*)?$", true);
     }
 
-    /** Gateways have regular expressions of different kinds; all of them take a backslash before a sign. */
+    /** Gateways use different regex dialects, but all of them accept a backslash before a metacharacter. */
     private static String quoted(String text) {
         return text.replaceAll("([\\\\^$.|?*+()\\[\\]{}])", "\\\\$1");
     }

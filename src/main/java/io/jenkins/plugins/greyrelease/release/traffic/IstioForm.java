@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 record IstioForm() implements RouteForm {
     private static final String MIRRORS = "mirrors";
 
-    /** {@code cart}, {@code cart.shop}, {@code cart.shop.svc.cluster.local}. */
+    /** Matches {@code cart}, {@code cart.shop} and {@code cart.shop.svc.cluster.local}. */
     private static final Pattern HOST = Pattern.compile("(?<service>[^.]+)(\\.(?<namespace>[^.]+)(\\.svc(\\..+)?)?)?");
 
     @Override
@@ -44,7 +44,7 @@ record IstioForm() implements RouteForm {
                 .map(service -> new Target(service, to.path("subset").asText()));
     }
 
-    /** The Service of this namespace that a host names. */
+    /** The name of the Service that a host refers to, or empty if the host is not in the given namespace. */
     static Optional<String> service(String host, String namespace) {
         Matcher parts = HOST.matcher(host);
         boolean here = parts.matches()
@@ -52,7 +52,7 @@ record IstioForm() implements RouteForm {
         return here ? Optional.of(parts.group("service")) : Optional.empty();
     }
 
-    /** The host of another Service, in the same form. */
+    /** Replaces the Service name in a host and keeps the suffix. */
     static String host(String host, String service) {
         return host.replaceFirst("^[^.]+", service);
     }
@@ -113,7 +113,7 @@ record IstioForm() implements RouteForm {
         RouteForm.removeIf(rule, MIRRORS, isOurs);
     }
 
-    /** Istio wants names of headers in lower case. */
+    /** Istio requires header names in lower case. */
     @Override
     public void demand(ObjectNode match, HeaderMatch asked) {
         match.withObject("/" + HeaderMatch.field(asked.isQuery()))

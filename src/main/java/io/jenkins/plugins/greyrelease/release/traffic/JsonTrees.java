@@ -14,8 +14,8 @@ import java.util.stream.StreamSupport;
 /** Reads and changes custom resources as JSON trees. */
 final class JsonTrees {
     /**
-     * The trees of the objects that the caches hold, by identity: each decision reads them several times. Neither the
-     * objects nor the trees are changed in place.
+     * Caches the tree of each informer object by identity, because each decision reads it several times. Neither the
+     * objects nor the trees are modified in place.
      */
     private static final Map<GenericKubernetesResource, JsonNode> TREES =
             new MapMaker().weakKeys().makeMap();
@@ -27,7 +27,7 @@ final class JsonTrees {
         return TREES.computeIfAbsent(object, first -> Json.valueToTree(first.getAdditionalProperties()));
     }
 
-    /** A copy of the object with another spec. */
+    /** Returns a copy of the object with the given spec. */
     static GenericKubernetesResource withSpec(GenericKubernetesResource object, JsonNode spec) {
         Map<String, Object> properties = new LinkedHashMap<>(object.getAdditionalProperties());
         properties.put("spec", Json.convertValue(spec, Map.class));
@@ -36,12 +36,12 @@ final class JsonTrees {
                 .build();
     }
 
-    /** The items of an array; none for a missing node. */
+    /** Streams the items of an array. A missing node gives an empty stream. */
     static Stream<JsonNode> items(JsonNode array) {
         return StreamSupport.stream(array.spliterator(), false);
     }
 
-    /** An object whose values are strings, such as labels. */
+    /** Converts an object with string values, such as labels, to a map. */
     static Map<String, String> strings(JsonNode object) {
         Map<String, String> strings = new TreeMap<>();
         object.properties()

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Another workload whose pods a Service of the app may select too.
+ * Another workload whose pods a Service of the app may also select.
  *
- * @param name such as {@code deployment/cart-spot}
- * @param labels of its pods
- * @param ports the names of its container ports; empty if they are not known
+ * @param name for example {@code deployment/cart-spot}
+ * @param labels the labels of its pods
+ * @param ports the names of its container ports, or empty if unknown
  */
 public record Neighbour(String name, Map<String, String> labels, Optional<Set<String>> ports) {
     public Neighbour {

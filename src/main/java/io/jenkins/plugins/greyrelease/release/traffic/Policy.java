@@ -34,7 +34,7 @@ public record Policy(PolicyKind type, Kind<GenericKubernetesResource> kind, Gene
     /** Leaves room for the name of a Service within the 253 characters of an object name. */
     private static final int MAX_NAME_PREFIX = 180;
 
-    /** {@code DestinationRule/cart}. */
+    /** Returns a name such as {@code DestinationRule/cart}. */
     public String name() {
         return kind.kind() + "/" + object.getMetadata().getName();
     }
@@ -129,8 +129,8 @@ public record Policy(PolicyKind type, Kind<GenericKubernetesResource> kind, Gene
     }
 
     /**
-     * The same policy for a generated Service alone. That Service owns the copy, so the garbage collector deletes the
-     * copy even if the release loses the permission to do so.
+     * Copies the policy so that it targets only a generated Service. That Service owns the copy, so the garbage
+     * collector deletes the copy even if the release loses the permission to do so.
      */
     public Policy copy(Service own, Service generated) {
         String service = generated.getMetadata().getName();
@@ -182,7 +182,7 @@ public record Policy(PolicyKind type, Kind<GenericKubernetesResource> kind, Gene
         return spec;
     }
 
-    /** This object with the spec of the wanted one; empty if it has that spec. */
+    /** Returns this object with the desired policy's spec, or empty if the specs are already equal. */
     public Optional<GenericKubernetesResource> updated(Policy wanted) {
         return spec().equals(wanted.spec()) ? Optional.empty() : Optional.of(JsonTrees.withSpec(object, wanted.spec()));
     }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Chooses the address at which a check reaches the pods of the new version alone. */
+/** Chooses the address at which a check reaches only the pods of the new version. */
 public final class PreviewAddress {
     private static final Pattern OPERATIONAL = Pattern.compile("metric|prom|monitor|health|admin|manage|debug|status");
 
@@ -19,8 +19,9 @@ public final class PreviewAddress {
     private record Candidate(Service own, Service canary, ServicePort port) {}
 
     /**
-     * Such as {@code cart-canary-x7f2.shop:80}; empty if the release has generated no Service. It prefers ports that
-     * are not for metrics or administration, then the port that a route uses, then the Service named after the app.
+     * Returns an address such as {@code cart-canary-x7f2.shop:80}, or an empty string if the release has not generated
+     * a Service. Prefers ports that are not for metrics or administration, then the port that a route uses, then the
+     * Service named after the app.
      */
     public static String of(AppRoutes routes, String app) {
         Set<String> routed = routes.readAll().stream()

@@ -8,25 +8,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A rule by which a gateway tells which form of a route it follows: it redirects requests with the header
- * {@code X-Grey-Probe: <release>} to {@code e<epoch>.invalid}, an address that never exists. Each write of the release
- * has another epoch. No status tells: a route's conditions were true 0.03 s after a write, and Traefik followed up to
- * 2.7 s later.
+ * A route rule that reveals which version of the route a gateway has applied. It redirects requests with the header
+ * {@code X-Grey-Probe: <release>} to the reserved host {@code e<epoch>.invalid}. Each write by the release uses a new
+ * epoch. No status field gives this information: a route's conditions were true 0.03 s after a write, but Traefik took
+ * up to 2.7 s longer to apply it.
  */
 record ProbeRule(String release) {
     static final String HEADER = "X-Grey-Probe";
     static final String PATH = "/grey-probe";
 
-    /** A host, or a place there; Traefik leaves out the scheme. */
+    /** Matches the bare host or a URL on that host. Traefik omits the scheme. */
     private static final Pattern HOST = Pattern.compile("((https?:)?//)?e(?<epoch>\\d+)\\.invalid\\b.*");
 
-    /** The epoch that a redirect names; empty if it is none of ours. */
+    /** The epoch in a redirect location, or empty if the redirect is not from a probe rule. */
     static Optional<String> epoch(String location) {
         Matcher host = HOST.matcher(location);
         return host.matches() ? Optional.of(host.group("epoch")) : Optional.empty();
     }
 
-    /** The epoch in the rules; empty if they have no such rule. */
+    /** The epoch of this release's probe rule, or empty if there is no such rule. */
     Optional<String> epoch(ArrayNode rules) {
         for (JsonNode rule : rules) {
             if (isOurs(rule)) {
@@ -46,7 +46,10 @@ record ProbeRule(String release) {
         return others;
     }
 
-    /** An exact path comes before all other rules, wherever this one stands. */
+    /**
+     * Appends the probe rule. Its position is irrelevant, because an exact path match takes precedence over all other
+     * rules.
+     */
     ArrayNode added(ArrayNode rules, long epoch) {
         ArrayNode all = rules.deepCopy();
         ObjectNode rule = all.addObject();

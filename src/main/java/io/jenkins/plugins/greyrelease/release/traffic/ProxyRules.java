@@ -20,16 +20,18 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.StreamSupport;
 
-/** ConfigMaps with rules for proxies that no controller configures: see {@link RulesText}. */
+/**
+ * The traffic backend for proxies that have no controller and read their rules from a ConfigMap. See {@link RulesText}.
+ */
 @Extension
 public final class ProxyRules implements TrafficBackend<ConfigMap> {
-    /** The label that these ConfigMaps have. Its value says how long proxies take at most until they follow. */
+    /** The label that marks these ConfigMaps. Its value is the maximum time that the proxies need to apply a change. */
     public static final String FOLLOWED_WITHIN = FollowedWithin.LABEL;
 
-    /** Where the rules are in such a ConfigMap. */
+    /** The ConfigMap key that holds the rules. */
     public static final String KEY = "rules.json";
 
-    /** Name of the list that says where the requests for an app go while no release is under way. */
+    /** The name of the list of endpoints that receive an app's requests while no release is in progress. */
     public static final String ENDPOINTS = "endpoints";
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -66,7 +68,7 @@ public final class ProxyRules implements TrafficBackend<ConfigMap> {
                 : e.getMessage();
     }
 
-    /** @param wrong why the text cannot be read */
+    /** @param wrong the parse error, if the text is invalid */
     private record Rules(ConfigMap object, VersionNames names, RulesText text, Optional<String> wrong)
             implements TrafficRoute<ConfigMap> {
         @Override
@@ -94,7 +96,7 @@ public final class ProxyRules implements TrafficBackend<ConfigMap> {
                     .toList();
         }
 
-        /** The address of a Service of the app. */
+        /** Parses an endpoint. Returns empty unless it is a Service of the app. */
         private Optional<ServiceAddress> own(String endpoint) {
             return ServiceAddress.read(endpoint, object.getMetadata().getNamespace())
                     .filter(each -> names.services().contains(each.service()));
@@ -185,7 +187,8 @@ public final class ProxyRules implements TrafficBackend<ConfigMap> {
                         .put("base", users.base())
                         .put("below", users.below());
                 if (users.isHashed()) {
-                    // a script that does not know this member reads the two before it: nobody is on the new version
+                    // A script that does not support this field uses base and below, which put no user on the new
+                    // version.
                     written.put("crc32Below", users.crc32Below());
                 }
             });

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Requests that have this value under this name in one of their parts. */
+/** Matches requests by the exact value of a header, cookie or query parameter. */
 public record RequestMatch(In in, String name, String value) {
-    /** What {@link #read} takes, for messages. */
+    /** The syntax that {@link #read} accepts, for error messages. */
     public static final String FORM = "'header NAME: VALUE', 'cookie NAME: VALUE' or 'query NAME: VALUE'";
 
     private static final Pattern WRITTEN =
@@ -19,13 +19,13 @@ public record RequestMatch(In in, String name, String value) {
         COOKIE,
         QUERY;
 
-        /** As people write it. */
+        /** The name that users write. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** Reads {@code header X-Canary: yes}; empty if it is written otherwise. */
+    /** Parses a string such as {@code header X-Canary: yes}. Returns empty if the syntax is invalid. */
     public static Optional<RequestMatch> read(String text) {
         Matcher matcher = WRITTEN.matcher(text.trim());
         return matcher.matches()
@@ -34,7 +34,6 @@ public record RequestMatch(In in, String name, String value) {
                 : Optional.empty();
     }
 
-    /** Whether it is a query parameter. */
     boolean isQuery() {
         return in == In.QUERY;
     }

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 /**
  * An HTTPRoute or GRPCRoute of the Gateway API, or a VirtualService of Istio.
  *
- * @param object as it was read
- * @param rules those for HTTP
+ * @param object the object as read from the cluster
+ * @param rules its HTTP rules
  */
 record Route(GenericKubernetesResource object, ArrayNode rules) {
     /** The order in which gateways rank routes and policies that are otherwise equal. */
@@ -28,7 +28,6 @@ record Route(GenericKubernetesResource object, ArrayNode rules) {
                     (HasMetadata each) -> Objects.toString(each.getMetadata().getCreationTimestamp(), ""))
             .thenComparing(each -> each.getMetadata().getName());
 
-    /** Reads a route. */
     static Route of(GenericKubernetesResource object) {
         JsonNode rules = spec(object).path(form(object).rules());
         return new Route(object, rules.isArray() ? (ArrayNode) rules.deepCopy() : Json.createArrayNode());
@@ -42,12 +41,12 @@ record Route(GenericKubernetesResource object, ArrayNode rules) {
         return Kind.VIRTUAL_SERVICE.kind().equals(object.getKind()) ? new IstioForm() : new GatewayForm();
     }
 
-    /** The Service of this namespace, or the subset of one, that a reference leads to. */
+    /** The Service or subset in this namespace that a backend reference points to. */
     Optional<Target> target(JsonNode ref) {
         return form().target(ref, object.getMetadata().getNamespace());
     }
 
-    /** The references of a rule. */
+    /** The backend references of a rule. */
     List<ObjectNode> refs(JsonNode rule) {
         return JsonTrees.items(rule.path(form().refs()))
                 .map(ObjectNode.class::cast)
@@ -71,9 +70,9 @@ record Route(GenericKubernetesResource object, ArrayNode rules) {
     }
 
     /**
-     * The Gateways that have not read the route as it is: those whose status is of an earlier generation. Controllers
-     * that are gone leave theirs behind: it does not count where another one has read the route, or the route names the
-     * Gateway no longer. That a Gateway has read it does not mean that its proxies follow already.
+     * The Gateways whose status has an outdated {@code observedGeneration}. Removed controllers leave stale entries
+     * behind, so an entry is ignored if another controller has observed the current generation, or if the route no
+     * longer references the Gateway. A Gateway that has observed the route may not have updated its proxies yet.
      */
     Set<String> unreadBy() {
         Long generation = object.getMetadata().getGeneration();
@@ -93,9 +92,8 @@ record Route(GenericKubernetesResource object, ArrayNode rules) {
     }
 
     /**
-     * What a Gateway says of a value that it does not support. The Gateway API wants the reason
-     * {@code UnsupportedValue} for a match by a regular expression where there are none: no list of features names
-     * those.
+     * The error that a Gateway reports for an unsupported value. No feature flag covers regular expression matches.
+     * Instead, the Gateway API requires Gateways that lack them to report the reason {@code UnsupportedValue}.
      */
     Optional<String> unsupported() {
         JsonNode status = JsonTrees.of(object).path("status");
@@ -111,18 +109,17 @@ record Route(GenericKubernetesResource object, ArrayNode rules) {
         return Optional.empty();
     }
 
-    /** It grows with each change of the spec. */
     long generation() {
         Long generation = object.getMetadata().getGeneration();
         return generation == null ? 0 : generation;
     }
 
-    /** A host for whose requests it is; empty: for those of any. */
+    /** A host that the route matches, or an empty string if it matches any host. */
     String host() {
         return spec(object).at("/hostnames/0").asText().replace("*", "grey-probe");
     }
 
-    /** The Gateways that it names. */
+    /** The route's parent Gateways. */
     Set<GatewayName> gateways() {
         Set<GatewayName> gateways = new LinkedHashSet<>();
         for (JsonNode parent : spec(object).path("parentRefs")) {
@@ -135,7 +132,7 @@ record Route(GenericKubernetesResource object, ArrayNode rules) {
         return gateways;
     }
 
-    /** What its Gateways have to support. */
+    /** Maps each Gateway feature that the split requires to advice on how to do without it. */
     Map<String, String> needs(Division division) {
         Map<String, String> needs = new TreeMap<>();
         if (!Kind.HTTP_ROUTE.kind().equals(object.getKind())) {
@@ -156,7 +153,7 @@ record Route(GenericKubernetesResource object, ArrayNode rules) {
         return needs;
     }
 
-    /** The object with other rules. */
+    /** Returns a copy of the object with the given rules. */
     GenericKubernetesResource with(ArrayNode other) {
         ObjectNode spec = spec(object).deepCopy();
         spec.set(form().rules(), other);

@@ -7,7 +7,7 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 abstract class RouteBackend implements TrafficBackend<GenericKubernetesResource> {
     private final Kind<GenericKubernetesResource> kind;
 
-    /** @param kind one whose form {@link Route} supports */
+    /** @param kind a kind that {@link Route} can parse */
     RouteBackend(Kind<GenericKubernetesResource> kind) {
         this.kind = kind;
     }

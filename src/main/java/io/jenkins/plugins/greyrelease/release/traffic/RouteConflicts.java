@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Checks the routes that a release divides against the other routes and the policies of the namespace. Preflight runs
+ * Checks the routes that a release splits against the other routes and the policies of the namespace. Preflight runs
  * these checks, and the release repeats them, because users can edit routes at any time.
  *
- * @param all the routes of the namespace
- * @param divided those of them that the release divides
+ * @param all all routes of the namespace
+ * @param divided the routes that the release splits
  */
 public record RouteConflicts(List<TrafficRoute<?>> all, List<TrafficRoute<?>> divided, List<Policy> policies) {
     public RouteConflicts {
@@ -24,8 +24,9 @@ public record RouteConflicts(List<TrafficRoute<?>> all, List<TrafficRoute<?>> di
     }
 
     /**
-     * Why a route cannot be divided like this, each reason with what to do. It is empty for routes of extensions: their
-     * {@link TrafficRoute#problems} may assume an object that is not divided yet, so only preflight calls it.
+     * Returns the problems that prevent this split, each with a suggested fix. Returns none for routes of extensions:
+     * their {@link TrafficRoute#problems} may assume an object that is not split yet, so only preflight calls that
+     * method.
      */
     public List<String> of(TrafficRoute<?> route, Division division) {
         if (!(route instanceof RuleRoute rules)) {
@@ -65,7 +66,7 @@ public record RouteConflicts(List<TrafficRoute<?>> all, List<TrafficRoute<?>> di
         return policies.stream().anyMatch(policy -> policy.appliesToRule(route.object(), ""));
     }
 
-    /** Istio drops the rule of a delegate whose condition on a header differs from that of the root. */
+    /** Istio drops a delegate's rule if its condition on a header differs from the root VirtualService's condition. */
     private static Optional<String> delegation(RuleRoute route, RuleRoute root, HeaderMatch added) {
         Route rules = root.original();
         return JsonTrees.items(rules.rules())
@@ -89,7 +90,7 @@ public record RouteConflicts(List<TrafficRoute<?>> all, List<TrafficRoute<?>> di
                         + " 'weights' without them, or attach the policy to the whole route"));
     }
 
-    /** The names of the rules whose copies cannot have that name. */
+    /** The names of the app's rules whose copies cannot keep the name. */
     private static Stream<String> ruleNames(RuleRoute route) {
         return route.original().form().isInOrder()
                 ? Stream.empty()
@@ -98,7 +99,7 @@ public record RouteConflicts(List<TrafficRoute<?>> all, List<TrafficRoute<?>> di
                         .filter(name -> !name.isEmpty());
     }
 
-    /** What users should know about a division that has no problems. */
+    /** Returns warnings about a split that is otherwise valid. */
     public List<String> warnings(Division division) {
         Set<String> warnings = new LinkedHashSet<>();
         for (TrafficRoute<?> each : divided) {
@@ -131,16 +132,16 @@ public record RouteConflicts(List<TrafficRoute<?>> all, List<TrafficRoute<?>> di
     }
 
     /**
-     * The division that keeps a route's added rules consistent with their originals, which a user may have edited;
-     * empty if the release has added no rules to it.
+     * The split to reapply so that a route's added rules stay consistent with their originals, which a user may have
+     * edited. Empty if the release has added no rules to the route.
      */
     public static Optional<Division> current(TrafficRoute<?> route, TrafficPolicy policy) {
         return route instanceof RuleRoute rules ? rules.currentDivision(policy) : Optional.empty();
     }
 
     /**
-     * Whether the release has changed a route where it does not lead to the app. Format 2 did so for shared labels. A
-     * user who deletes the app's last rule also leaves the copies of that rule behind.
+     * Whether the release has changed parts of a route that do not target the app. Format 2 did so when apps shared
+     * labels. It also happens when a user deletes the app's last rule and leaves the copies of that rule behind.
      */
     public static boolean dividesOthers(TrafficRoute<?> route, VersionNames names) {
         return route instanceof RuleRoute rules

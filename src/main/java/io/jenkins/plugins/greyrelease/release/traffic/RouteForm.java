@@ -8,31 +8,29 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 
-/** How routes of a kind are written: where their rules are, and how a rule names its Services and its requests. */
+/** The schema of one kind of route: the location of its rules, and how a rule specifies backends and matches. */
 interface RouteForm {
     /** Name of the list of rules in the route's spec. */
     String rules();
 
-    /** Name of a rule's list of requests that it is for. */
+    /** The name of a rule's list of matches. */
     String matches();
 
-    /** Name of a rule's list of Services. */
+    /** The name of a rule's list of backend references. */
     String refs();
 
-    /**
-     * Whether the first rule that matches a request holds; otherwise the most exact one does, and the first of equals.
-     */
+    /** Whether the first matching rule wins. Otherwise the most specific rule wins, and order only breaks ties. */
     boolean isInOrder();
 
     /**
-     * The Service or subset that a reference leads to.
+     * The Service or subset that a reference points to.
      *
-     * @param namespace of the route
-     * @return empty if the reference leads to another namespace or another kind of backend
+     * @param namespace the route's namespace
+     * @return empty if the reference points to another namespace or another kind of backend
      */
     Optional<Target> target(JsonNode ref, String namespace);
 
-    /** The port that a reference names; 0 if it names none. */
+    /** The port of a reference, or 0 if it has none. */
     int port(JsonNode ref);
 
     /** The weight that gateways use for a reference, which may be the only one of its rule. */
@@ -41,19 +39,19 @@ interface RouteForm {
     /** The conditions of a match on headers and query parameters. */
     List<HeaderMatch> conditions(JsonNode match);
 
-    /** A copy of a match without any condition on the same header or query parameter as this one. */
+    /** Returns a copy of the match without any condition on the given condition's header or query parameter. */
     JsonNode without(JsonNode match, HeaderMatch condition);
 
-    /** The reference to another Service. */
+    /** Returns a copy of the reference that points to the given Service. */
     ObjectNode to(ObjectNode ref, String service);
 
-    /** Lets a rule copy this percentage of its requests to the Service of a reference, too. */
+    /** Makes a rule mirror the given percentage of its requests to the referenced Service. */
     void mirror(ObjectNode rule, ObjectNode ref, int percent);
 
-    /** Takes the copies away that go to a Service of ours. */
+    /** Removes the mirrors that point to a Service of this release. */
     void unmirror(ObjectNode rule, Predicate<JsonNode> isOurs);
 
-    /** Removes items of a list, and the list if none is left. */
+    /** Removes the matching items from a list, and removes the list if it becomes empty. */
     static void removeIf(ObjectNode rule, String list, Predicate<JsonNode> which) {
         if (rule.get(list) instanceof ArrayNode items
                 && StreamSupport.stream(items.spliterator(), false).anyMatch(which)) {
@@ -69,6 +67,6 @@ interface RouteForm {
         }
     }
 
-    /** Lets a match demand this too, as its last demand. */
+    /** Appends a condition to a match. */
     void demand(ObjectNode match, HeaderMatch asked);
 }

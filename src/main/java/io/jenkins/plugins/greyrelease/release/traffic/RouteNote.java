@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * What a release changed in a route, stored in an annotation by the same write. The rules alone do not show whether a
- * weight was omitted, or which rule is a copy after a user has edited its original.
+ * Records a release's changes to a route, in an annotation that is set by the same write. The rules alone do not show
+ * whether a weight was omitted, or which rule is a copy after a user has edited its original.
  *
- * <p>The note is only a hint: users and GitOps tools change the rules without it, and format 2 wrote none.
+ * <p>The note is only a hint: users and GitOps tools change the rules without updating it, and format 2 has no notes.
  *
  * @param added a fingerprint of the matches of each rule that the release added
- * @param divided the rules whose references the release divided
- * @param users the percentage of users on the new version; 0 if the release does not route by user
+ * @param divided the rules whose backend references the release split
+ * @param users the percentage of users on the new version, or 0 if the release does not route by user
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record RouteNote(List<String> added, List<Weights> divided, int users) {
@@ -33,7 +33,7 @@ record RouteNote(List<String> added, List<Weights> divided, int users) {
 
     private static final String PREFIX = ReleaseLabels.MANAGER + "/rules-";
 
-    /** Sorted, because the API server does not keep the order of keys. */
+    /** Sorts properties, because the API server does not preserve key order. */
     private static final ObjectMapper JSON =
             JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
 
@@ -43,11 +43,11 @@ record RouteNote(List<String> added, List<Weights> divided, int users) {
     }
 
     /**
-     * The weights of one rule's references.
+     * The weights of one rule's backend references.
      *
      * @param matches a fingerprint of the rule's matches
-     * @param before as the user wrote them; {@link #OMITTED} where a reference had none
-     * @param after as the release wrote them
+     * @param before the weights that the user wrote, with {@link #OMITTED} for a reference without one
+     * @param after the weights that the release wrote
      */
     record Weights(String matches, List<Integer> before, List<Integer> after) {
         static final int OMITTED = -1;
@@ -71,7 +71,7 @@ record RouteNote(List<String> added, List<Weights> divided, int users) {
                     ? NONE
                     : Objects.requireNonNullElse(JSON.readValue(text.get(), RouteNote.class), NONE);
         } catch (JsonProcessingException e) {
-            // An edited annotation must not block a rollback. The rules are then joined by their form alone.
+            // An edited annotation must not block a rollback. The rules are then restored from their structure alone.
             return NONE;
         }
     }

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How to ask the pods of a route's Gateways which form of the route they follow.
+ * A probe that detects which version of a route the pods of its Gateways have applied.
  *
- * @param route {@code HTTPRoute/cart}
- * @param epoch what a pod answers that follows the route as it is
- * @param host for which the route is; empty: for any
+ * @param route for example {@code HTTPRoute/cart}
+ * @param epoch the epoch that a pod returns once it has applied the current route
+ * @param host a host that the route matches, or an empty string if it matches any host
  */
 public record RouteProbe(String route, String epoch, Set<GatewayName> gateways, String release, String host) {
-    /** What one pod is asked. */
+    /** Builds the probe request for one gateway pod. */
     public PodRequest request(String namespace, String pod, int port) {
         Map<String, String> headers = new HashMap<>(Map.of(ProbeRule.HEADER, release));
         if (!host.isEmpty()) {
@@ -23,7 +23,7 @@ public record RouteProbe(String route, String epoch, Set<GatewayName> gateways, 
         return new PodRequest(namespace, pod, port, ProbeRule.PATH, headers);
     }
 
-    /** The epoch that a pod's redirect names; empty if it is not one of a release. */
+    /** The epoch in a pod's redirect location, or empty if the redirect is not from a probe rule. */
     public static Optional<String> answer(String location) {
         return ProbeRule.epoch(location);
     }

@@ -10,17 +10,18 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Divides each reference to the app in a route into two: one to the pods of the old version, and one to those of the
- * new version.
+ * Splits each backend reference to the app in a route into two: one for the pods of the old version, and one for the
+ * pods of the new version.
  *
- * <p>Changes by others are kept: {@link #joined} reads the rules as they are and undoes only what {@link #divided} did.
+ * <p>Changes by other clients are kept: {@link #joined} reads the current rules and undoes only what {@link #divided}
+ * did.
  *
- * <p>Worked example: a reference {@code cart} of weight 1 with 5 % for the new version becomes {@code cart-stable-x7f2}
- * of weight 950 and {@code cart-canary-x7f2} of weight 50; another reference of that rule, {@code old-cart} of weight
- * 2, gets 2000.
+ * <p>Example: with 5 % for the new version, a reference {@code cart} of weight 1 becomes {@code cart-stable-x7f2} of
+ * weight 950 and {@code cart-canary-x7f2} of weight 50. Another reference in that rule, {@code old-cart} of weight 2,
+ * gets 2000.
  */
 final class RouteRules {
-    /** Weights are multiplied by it, so that a tenth of a percent is a whole number. */
+    /** The multiplier for weights that makes a tenth of a percent a whole number. */
     static final int SCALE = TrafficPolicy.ALL;
 
     /** The Gateway API's limit. */
@@ -34,13 +35,16 @@ final class RouteRules {
         this.names = names;
     }
 
-    /** The rules of a divided route, and the note that belongs to them. */
+    /** The rules of a split route, and the matching note. */
     record Divided(ArrayNode rules, RouteNote note) {}
 
-    /** Requests that go to one version. */
+    /** Requests that go to a fixed version regardless of the weights. */
     record Apart(HeaderMatch match, Track to) {}
 
-    /** The references of a joined rule that send requests to the app. One of weight 0 sends none and is left alone. */
+    /**
+     * The references in an unsplit rule that send requests to the app. References with weight 0 send none and are
+     * excluded.
+     */
     List<ObjectNode> appRefs(Route route, JsonNode rule) {
         return route.refs(rule).stream().filter(ref -> isApps(route, rule, ref)).toList();
     }
@@ -50,7 +54,7 @@ final class RouteRules {
                 && route.target(ref).filter(names::includes).isPresent();
     }
 
-    /** The share of the new version in the first divided rule, in tenths of a percent; empty if no rule is divided. */
+    /** The new version's share in the first split rule, in tenths of a percent, or empty if no rule is split. */
     OptionalInt share(Route route) {
         for (JsonNode rule : new AddedRules(route, names).others()) {
             long all = 0;
@@ -71,7 +75,7 @@ final class RouteRules {
         return route.target(ref).flatMap(target -> names.track(target.service()));
     }
 
-    /** The rules with the requests divided like this. */
+    /** Returns the rules with the given split applied. */
     Divided divided(Route route, Division division) {
         List<Apart> apart = ApartRequests.of(division);
         ArrayNode rules = route.rules().arrayNode();
@@ -86,7 +90,7 @@ final class RouteRules {
             for (Apart each : apart) {
                 ObjectNode copy = matching(route, rule, each, division);
                 added.add(RouteNote.fingerprint(route.matches(copy)));
-                // in the Gateway API the first of two equally specific rules wins, and that must be the user's
+                // In the Gateway API the first of two equally specific rules wins, so the user's rule must come first.
                 (route.form().isInOrder() ? rules : last).add(copy);
             }
             ObjectNode divided = divided(route, rule, division);
@@ -139,11 +143,14 @@ final class RouteRules {
         }
     }
 
-    /** A copy of a rule for the requests that go to one version. References to other apps keep their share of them. */
+    /**
+     * Copies a rule for the requests that go to a fixed version. References to other apps keep their share of those
+     * requests.
+     */
     private ObjectNode matching(Route route, JsonNode rule, Apart apart, Division division) {
         ObjectNode copy = rule.deepCopy();
         if (!route.form().isInOrder()) {
-            // the Gateway API requires unique names; Istio does not, and EnvoyFilters match by the name
+            // The Gateway API requires unique names. Istio does not, and EnvoyFilters match on the name.
             copy.remove("name");
         }
         ArrayNode matches = copy.putArray(route.form().matches());
@@ -166,7 +173,7 @@ final class RouteRules {
         return route.form().to(ref, names.of(route.target(ref).orElseThrow().service(), track));
     }
 
-    /** The rules as they are without the release. */
+    /** Returns the rules with the release's changes undone. */
     ArrayNode joined(Route route) {
         AddedRules added = new AddedRules(route, names);
         List<RouteNote.Weights> noted =
@@ -188,8 +195,9 @@ final class RouteRules {
     }
 
     /**
-     * Removes and returns the noted weights of a rule, if the rule still has the weights that the release wrote. If a
-     * user has edited the rule's matches, its note is one whose matches no rule has any more.
+     * Removes and returns the recorded original weights of a rule, if the rule still has the weights that the release
+     * wrote. If a user has edited the rule's matches, falls back to an entry whose fingerprint no longer belongs to any
+     * rule.
      */
     private static Optional<List<Integer>> take(List<RouteNote.Weights> noted, Route route, JsonNode rule) {
         String matches = RouteNote.fingerprint(route.matches(rule));
@@ -211,7 +219,7 @@ final class RouteRules {
                 .anyMatch(rule -> RouteNote.fingerprint(route.matches(rule)).equals(fingerprint));
     }
 
-    /** The references of a rule, with each pair of generated Services replaced by the app's own. */
+    /** The references of a rule, with each pair of generated Services replaced by the app's original Service. */
     private List<ObjectNode> merged(Route route, JsonNode rule) {
         List<ObjectNode> merged = new ArrayList<>();
         List<ObjectNode> left = new ArrayList<>(route.refs(rule));
@@ -238,7 +246,7 @@ final class RouteRules {
         return merged;
     }
 
-    /** The reference to the app's own Service that a generated reference replaces, without a weight. */
+    /** Maps a generated reference back to the app's original Service, without a weight. */
     private ObjectNode own(Route route, ObjectNode ref) {
         ObjectNode own = route.form()
                 .to(ref, names.origin(route.target(ref).orElseThrow().service()));
@@ -256,7 +264,9 @@ final class RouteRules {
         }
     }
 
-    /** After an edit by a user, either all weights of a rule are scaled back or none, so that their ratio is kept. */
+    /**
+     * Handles a rule that a user has edited. Scales back either all of its weights or none, to preserve their ratio.
+     */
     private static void unscale(Route route, List<ObjectNode> refs) {
         if (refs.stream().allMatch(ref -> route.form().weight(ref, false) % SCALE == 0)) {
             refs.stream()
@@ -266,7 +276,7 @@ final class RouteRules {
         if (route.form().isInOrder()
                 && refs.size() == 1
                 && refs.get(0).path(WEIGHT).asInt() == 1) {
-            // the only destination of an Istio rule needs no weight, and usually has none
+            // The only destination of an Istio rule needs no weight, and usually has none.
             refs.get(0).remove(WEIGHT);
         }
     }

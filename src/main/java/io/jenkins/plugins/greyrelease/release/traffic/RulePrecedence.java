@@ -12,13 +12,14 @@ import java.util.stream.Stream;
 /**
  * Finds the rules that would lose requests to a rule that the release adds for {@code match} or {@code users}.
  *
- * <p>An added rule has one more condition than its original. In the Gateway API that raises its precedence, across all
- * routes of a Gateway: for equal paths and methods, more headers win, then more query parameters, then the older route,
- * then the earlier rule. Worked example: a copy of {@code /} with a cookie outranks {@code /?format=csv}, which
- * outranked the original.
+ * <p>An added rule has one more condition than its original. In the Gateway API this raises its precedence across all
+ * routes of a Gateway: for equal paths and methods, the rule with more headers wins, then the one with more query
+ * parameters, then the older route, then the earlier rule. Example: a copy of {@code /} with a cookie outranks
+ * {@code /?format=csv}, which outranked the original.
  *
- * <p>In Istio the first rule wins, and the added rule stands directly before its original. But a gateway merges the
- * VirtualServices of one host and moves catch-all rules to the end, and the copy of a catch-all rule is not moved.
+ * <p>In Istio the first matching rule wins, and the added rule directly precedes its original. However, a gateway
+ * merges the VirtualServices of one host and moves catch-all rules to the end, and the copy of a catch-all rule is not
+ * moved.
  */
 final class RulePrecedence {
     private RulePrecedence() {}
@@ -60,7 +61,9 @@ final class RulePrecedence {
             return BEST_FIRST.compare(this, other) < 0;
         }
 
-        /** Whether one request can satisfy both, and only their conditions and positions decide between them. */
+        /**
+         * Whether one request can satisfy both matches, so that only their conditions and positions decide which wins.
+         */
         boolean competesWith(Match other) {
             return path().equals(other.path())
                     && match.path("method").equals(other.match.path("method"))
@@ -79,7 +82,7 @@ final class RulePrecedence {
      * The index of the first rule of {@code other} that would lose requests.
      *
      * @param other any route of the same kind, or {@code route} itself
-     * @param isInterchangeable whether the release divides {@code other} too, and no policy tells the routes apart
+     * @param isInterchangeable whether the release also splits {@code other}, and no policy distinguishes the routes
      */
     static OptionalInt outranked(RuleRoute route, RuleRoute other, boolean isInterchangeable, HeaderMatch added) {
         Route ours = route.original();
@@ -120,7 +123,7 @@ final class RulePrecedence {
         if (!isMerged || route.appRules().stream().noneMatch(rule -> isCatchAll(ours, rule))) {
             return OptionalInt.empty();
         }
-        // the rules of an older VirtualService stay before the copy, except for its own catch-all
+        // The rules of an older VirtualService still precede the copy, except for its catch-all rule.
         boolean isOlder = Route.OLDEST_FIRST.compare(theirs.object(), ours.object()) < 0;
         return IntStream.range(0, theirs.rules().size())
                 .filter(rule -> isCatchAll(theirs, theirs.rules().get(rule)) == isOlder)
@@ -162,7 +165,7 @@ final class RulePrecedence {
                                                 || a.get(field).equals(b.get(field)))));
     }
 
-    /** A route without host names inherits those of its listener, which can be the other route's. */
+    /** A route without hostnames inherits its listener's, which may overlap with the other route's. */
     private static boolean sharesHost(Route one, Route other, String field) {
         JsonNode some = one.spec().path(field);
         JsonNode more = other.spec().path(field);

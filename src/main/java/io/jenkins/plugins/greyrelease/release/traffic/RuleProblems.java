@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The reasons, within one route, why its requests cannot be divided as requested. Each includes what to do. */
+/** Finds the problems within one route that prevent the requested traffic split. Each message includes a fix. */
 final class RuleProblems {
     private final RuleRoute route;
     private final Route original;

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** An HTTPRoute, GRPCRoute or VirtualService, as one release sees it. */
+/** One release's view of an HTTPRoute, GRPCRoute or VirtualService. */
 final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
     /** The Gateway API's limits for one route. */
     static final int MAX_RULES = 16;
@@ -33,10 +33,10 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
     private final ProbeRule probe;
     private final RouteRules logic;
 
-    /** Without this release's probe rule. */
+    /** The route without this release's probe rule. */
     private final Route route;
 
-    // Each decision asks for these many times, and they depend only on the object and the names
+    // Memoized, because each decision reads these many times and they depend only on the object and the names.
     private final Supplier<Route> original = Suppliers.memoize(this::readOriginal);
     private final Supplier<List<JsonNode>> appRules = Suppliers.memoize(this::readAppRules);
     private final Supplier<List<Target>> targets = Suppliers.memoize(this::readTargets);
@@ -70,7 +70,7 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
         return rules;
     }
 
-    /** The route as it is without this release. */
+    /** The route with this release's changes undone. */
     Route original() {
         return original.get();
     }
@@ -99,7 +99,7 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
         return JsonTrees.items(original().rules()).flatMap(rule -> appRefs(rule).stream());
     }
 
-    /** The targets of the app to which the route sends requests, directly or divided. */
+    /** The app's targets to which the route sends requests, directly or through generated Services. */
     List<Target> targets() {
         return targets.get();
     }
@@ -108,7 +108,7 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
         return appRefs().flatMap(ref -> route.target(ref).stream()).distinct().toList();
     }
 
-    /** The app's Services and ports that the route names, each as {@code cart:80}. */
+    /** The app's Services and ports that the route references, formatted as {@code cart:80}. */
     List<String> addresses() {
         return appRefs()
                 .map(ref -> route.target(ref).orElseThrow().service() + ":"
@@ -149,7 +149,7 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
         return RouteNote.of(object(), names.release());
     }
 
-    /** The division that the release wrote last, if that added rules for {@code match} or {@code users}. */
+    /** The split that the release last wrote, or empty unless it added rules for {@code match} or {@code users}. */
     Optional<Division> currentDivision(TrafficPolicy policy) {
         OptionalInt current = note.get().added().isEmpty() ? OptionalInt.empty() : share();
         return current.isEmpty()
@@ -179,14 +179,14 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
         return withoutOtherReleases(logic.divided(route, division).rules()).equals(withoutOtherReleases(route.rules()));
     }
 
-    /** The number of rules after dividing, without the probe rule. */
+    /** The number of rules after the split, excluding the probe rule. */
     int size(Division division) {
         return logic.divided(route, division).rules().size();
     }
 
     /**
-     * Each release appends its rules. Their order among releases does not affect any request, so it must not cause a
-     * write: two releases would otherwise keep moving their rules behind each other's.
+     * Drops the rules that other releases appended. Their relative order does not affect routing, so it must not
+     * trigger a write: otherwise two releases would keep reordering each other's rules.
      */
     private List<JsonNode> withoutOtherReleases(ArrayNode all) {
         List<JsonNode> left =
@@ -198,7 +198,7 @@ final class RuleRoute implements TrafficRoute<GenericKubernetesResource> {
         return left;
     }
 
-    /** Another release that has divided this rule. */
+    /** The ID of another release that has split this rule, if any. */
     Optional<String> otherReleaseIn(JsonNode rule) {
         return RouteNote.otherReleases(object(), names.release()).stream()
                 .filter(release -> !addedBy(release, route).tracks(rule).isEmpty())

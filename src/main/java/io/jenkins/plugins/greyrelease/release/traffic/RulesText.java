@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Rules for proxies, as JSON that people write: an object with a member for each app. A release adds a member
- * {@value #RELEASE} to that of its app, and takes it away again. All other characters stay as they are.
+ * Hand-written JSON rules for proxies: an object with one member per app. A release adds a {@value #RELEASE} member to
+ * its app's object and later removes it. All other characters are preserved.
  *
  * @param text the JSON
- * @param apps its members, in their order
+ * @param apps the top-level members, in order
  */
 record RulesText(String text, List<App> apps) {
-    /** Name of the member that releases write. */
+    /** The name of the member that releases write. */
     static final String RELEASE = "release";
 
     private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
@@ -29,10 +29,10 @@ record RulesText(String text, List<App> apps) {
             .build());
 
     /**
-     * What is written of one app.
+     * The rules of one app.
      *
-     * @param from where the member {@value #RELEASE} begins, or would begin
-     * @param to where that member ends; {@code from}, if it is not there
+     * @param from the offset at which the {@value #RELEASE} member starts, or would be inserted
+     * @param to the offset at which that member ends, or {@code from} if it is absent
      */
     record App(String name, ObjectNode rules, int from, int to) {
         Optional<JsonNode> release() {
@@ -40,7 +40,7 @@ record RulesText(String text, List<App> apps) {
         }
     }
 
-    /** @throws IOException if it is no JSON, or not as described above */
+    /** @throws IOException if the text is not valid JSON or does not have the expected structure */
     static RulesText read(String text) throws IOException {
         List<App> apps = new ArrayList<>();
         try (JsonParser parser = JSON.createParser(text)) {
@@ -81,20 +81,20 @@ record RulesText(String text, List<App> apps) {
         }
     }
 
-    /** The text with this as the member {@value #RELEASE} of an app. */
+    /** Returns the text with the app's {@value #RELEASE} member set to the given value. */
     String with(App app, ObjectNode release) {
         String member = '"' + RELEASE + "\":" + release;
         return text.substring(0, app.from()) + member + (app.from() == app.to() ? "," : "") + text.substring(app.to());
     }
 
-    /** The text without the member {@value #RELEASE} of an app. */
+    /** Returns the text with the app's {@value #RELEASE} member removed. */
     String without(App app) {
         String before = text.substring(0, app.from());
         String after = text.substring(app.to());
         if (after.stripLeading().startsWith(",")) {
             return before + after.substring(after.indexOf(',') + 1);
         }
-        // somebody has put it behind the others
+        // A user has moved the member to the end, so remove the preceding comma.
         return (before.stripTrailing().endsWith(",") ? before.substring(0, before.lastIndexOf(',')) : before) + after;
     }
 }

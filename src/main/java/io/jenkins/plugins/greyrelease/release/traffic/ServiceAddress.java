@@ -5,17 +5,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a Service is reached inside its cluster, such as {@code cart.shop.svc:80}.
+ * The in-cluster address of a Service, such as {@code cart.shop.svc:80}.
  *
- * @param service its name
- * @param rest what follows the name: namespace and domain, as far as they are given
+ * @param service the Service name
+ * @param rest the optional namespace and domain after the name
  */
 public record ServiceAddress(String service, String rest, int port) {
     private static final Pattern FORM = Pattern.compile(
             "(?<service>[a-z]([a-z0-9-]*[a-z0-9])?)(?<rest>(\\.(?<namespace>[a-z0-9-]+)(\\.svc(\\..+)?)?)?)"
                     + ":(?<port>\\d{1,5})");
 
-    /** The address of a Service in this namespace; empty if the text is another address. */
+    /** Parses an address. Returns empty unless it refers to a Service in the given namespace. */
     public static Optional<ServiceAddress> read(String text, String namespace) {
         Matcher form = FORM.matcher(text);
         boolean here = form.matches()
@@ -26,7 +26,7 @@ public record ServiceAddress(String service, String rest, int port) {
                 : Optional.empty();
     }
 
-    /** The same port of another Service. */
+    /** Returns this address with a different Service name. */
     ServiceAddress of(String other) {
         return new ServiceAddress(other, rest, port);
     }

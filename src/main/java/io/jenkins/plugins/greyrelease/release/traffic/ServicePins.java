@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Limits a Service of the app to the pods of one version. A blue-green release switches Services in this way. */
+/**
+ * Pins the selector of an app's Service to the pods of one version. A blue-green release switches Services in this way.
+ */
 public final class ServicePins {
     /** Annotation with the id of the release that pinned the Service. */
     private static final String PINNED_BY = ReleaseLabels.MANAGER + "/pinned-by";
@@ -34,7 +36,7 @@ public final class ServicePins {
         return Workloads.annotation(service, PINNED_BY).equals(Optional.of(release));
     }
 
-    /** The Service, selecting the pods of one version. */
+    /** Returns a copy of the Service that selects only the pods of one version. */
     public static Service pinned(Service service, String hash, String release) {
         return new ServiceBuilder(service)
                 .editMetadata()
@@ -46,7 +48,7 @@ public final class ServicePins {
                 .build();
     }
 
-    /** The Service, selecting the pods of all versions again. */
+    /** Returns a copy of the Service with the pin removed. */
     public static Service released(Service service) {
         return new ServiceBuilder(service)
                 .editMetadata()

@@ -20,7 +20,7 @@ public final class SharedServices {
         return String.join(", ", targets.getOrDefault(target, List.of()));
     }
 
-    /** Why a release that has changed nothing yet cannot control the app's requests. Each reason says what to do. */
+    /** The problems that prevent a new release from controlling the app's traffic. Each message includes a fix. */
     public List<String> problems(TrafficPolicy policy) {
         List<TrafficRoute<?>> routes = seen.readAll().stream()
                 .filter(route -> policy.sets(route.name()) && route.leadsToApp())

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.release.traffic;
 
 import java.util.Locale;
 
-/** The two versions of an app while a release is under way, as the label {@code grey-release/track} names them. */
+/** The two versions of an app during a release, as stored in the label {@code grey-release/track}. */
 public enum Track {
     STABLE,
     CANARY;

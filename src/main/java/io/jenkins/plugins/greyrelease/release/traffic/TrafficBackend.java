@@ -7,33 +7,33 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 
 /**
- * A kind of objects in which a release divides the requests for an app between two versions, such as HTTPRoutes. The
- * release decides what is written when; a backend only says how its objects are read and changed. It keeps nothing,
- * and any thread may call it. An extension point.
+ * Extension point for a kind of object in which a release splits an app's traffic between two versions, such as
+ * HTTPRoute. The release decides what to write and when; a backend only defines how its objects are parsed and changed.
+ * Implementations must be stateless and thread-safe.
  */
 public interface TrafficBackend<T extends HasMetadata> extends NamedExtension {
-    /** The kind, as people write it: {@code HTTPRoute}. */
+    /** The kind as users write it, such as {@code HTTPRoute}. */
     @Override
     default String name() {
         return kind().kind();
     }
 
-    /** Where the API serves the objects. No other backend may have the same kind. */
+    /** The API resource of the objects. No other backend may use the same kind. */
     Kind<T> kind();
 
     /**
-     * Whether releases look for the objects by themselves, and so need the right to list and watch them. Otherwise
-     * people name them in {@code traffic: [routes: …]}.
+     * Whether releases discover the objects automatically, which requires permission to list and watch them. Otherwise
+     * users specify them in {@code traffic: [routes: …]}.
      */
     default boolean isFound() {
         return false;
     }
 
-    /** Labels of the objects; all of the kind, if it is not said. */
+    /** The label selector for the objects. The default selects all objects of the kind. */
     default LabelSelector selector() {
         return Selector.EVERYTHING;
     }
 
-    /** Reads an object for one release. */
+    /** Parses an object for one release. */
     TrafficRoute<T> read(T object, VersionNames names);
 }

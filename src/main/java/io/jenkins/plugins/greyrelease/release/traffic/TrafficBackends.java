@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 public record TrafficBackends(Extensions extensions) {
 
     /**
-     * Those that a release needs: all whose objects are found by themselves, and those of these routes.
+     * The backends that a release needs: those with automatic discovery, and those of the given routes.
      *
-     * @param routes each as {@code HTTPRoute/cart}
+     * @param routes route names such as {@code HTTPRoute/cart}
      */
     public List<TrafficBackend<?>> of(Collection<String> routes) {
         List<TrafficBackend<?>> needed = new ArrayList<>();
@@ -25,7 +25,10 @@ public record TrafficBackends(Extensions extensions) {
         return needed;
     }
 
-    /** Why a route that people name was not found, if its kind says so; empty: there is none of this name. */
+    /**
+     * Explains why a route that the user specified was not found: its kind is unsupported or requires a label. Returns
+     * empty if the only explanation is that the route does not exist.
+     */
     public Optional<String> problem(String route) {
         List<TrafficBackend<?>> its = new ArrayList<>();
         List<String> names = new ArrayList<>();

@@ -5,12 +5,12 @@ import java.util.List;
 /**
  * The objects of a namespace that only a traffic release reads.
  *
- * @param routes objects in which requests can be divided, including those of other apps
- * @param policies of all Services and routes, and the copies that releases made
+ * @param routes objects in which traffic can be split, including those of other apps
+ * @param policies the policies of all Services and routes, including the copies that releases created
  * @param neighbours other workloads that Services of the app may select
  */
 public record TrafficObjects(List<FoundRoute<?>> routes, List<Policy> policies, List<Neighbour> neighbours) {
-    /** For a release that does not change routes. */
+    /** The value for a release that does not change routes. */
     public static final TrafficObjects NONE = new TrafficObjects(List.of(), List.of(), List.of());
 
     public TrafficObjects {

@@ -10,82 +10,82 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * An object that says where requests go, as a release sees it. While the release is under way it points to the Services
- * of both versions, see {@link VersionNames}, and otherwise to the app's own.
+ * One release's view of an object that routes requests. During the release the object points to the Services of both
+ * versions (see {@link VersionNames}), and otherwise to the app's original Service.
  *
- * <p>Others may change the object meanwhile: {@link #joined} undoes only what
- * {@link #divided} did, and after both the object is as if neither had been called.
+ * <p>Other clients may change the object in the meantime, so {@link #joined} must undo only what {@link #divided} did.
+ * Calling both must leave the object unchanged.
  */
 public interface TrafficRoute<T extends HasMetadata> {
-    /** That of its backend. */
+    /** The kind of the route's backend. */
     Kind<T> kind();
 
-    /** As it was read. */
+    /** The object as read from the cluster. */
     T object();
 
-    /** The part of the object that says where requests go: if it changes, gateways need time to follow. */
+    /** The part of the object that defines routing. When it changes, gateways need time to apply the change. */
     Object rules();
 
-    /** Whether it sends requests to a Service of the app, to that itself or to those of both versions. */
+    /** Whether the route sends requests to a Service of the app, directly or through the per-version Services. */
     boolean leadsToApp();
 
-    /** The new version's share in tenths of a percent; empty while the object is not divided. */
+    /** The new version's share in tenths of a percent, or empty if traffic is not split. */
     OptionalInt share();
 
-    /** The object with requests divided like this; empty if they are. */
+    /** Returns the object with the given split applied, or empty if it is already applied. */
     Optional<T> divided(Division division);
 
-    /** The object without anything of the release; empty if nothing of it is there. */
+    /** Returns the object with all of the release's changes removed, or empty if it has none. */
     Optional<T> joined();
 
-    /** Why requests cannot be divided like this, and what to do instead; empty if they can. */
+    /** The problems that prevent the given split, each with a suggested fix. */
     List<String> problems(Division division);
 
-    /** Gateways that have not read the object as it is, as its status tells. */
+    /** The Gateways that, according to the status, have not observed the current generation of the object. */
     default Set<String> unreadBy() {
         return Set.of();
     }
 
     /**
-     * What of the object as it is a gateway does not support, in its words. It may answer all requests with an error
-     * then.
+     * A gateway's error message if it does not support part of the current object. Such a gateway may fail all
+     * requests.
      */
     default Optional<String> unsupported() {
         return Optional.empty();
     }
 
-    /** How to ask which form of the object gateways follow; empty where they cannot tell. */
+    /** A probe that detects which version of the object gateways have applied, or empty if probing is not possible. */
     default Optional<RouteProbe> probe() {
         return Optional.empty();
     }
 
-    /** The Gateways that send the requests; none where no Gateway says what it supports. */
+    /** The Gateways that serve the route. Empty for proxies that do not report their supported features. */
     default Set<GatewayName> gateways() {
         return Set.of();
     }
 
     /**
-     * What its {@link #gateways} have to support to divide requests like this, as {@code status.supportedFeatures} of a
-     * GatewayClass names it, each with what somebody can do without it.
+     * Maps each feature that the {@link #gateways} need for the given split to advice on how to do without it. Features
+     * are named as in {@code status.supportedFeatures} of a GatewayClass.
      */
     default Map<String, String> needs(Division division) {
         return Map.of();
     }
 
     /**
-     * How long gateways and proxies may take until they follow a change of {@link #rules}. No status tells: a route's
-     * conditions were true 0.03 s after a write, and Traefik 3.6 followed up to 2.7 s later.
+     * The maximum time that gateways and proxies need to apply a change to {@link #rules}. No status field shows this:
+     * a route's conditions were true 0.03 s after a write, but Traefik 3.6 took up to 2.7 s longer to apply it.
      */
     default Duration followedWithin() {
         return FollowedWithin.DEFAULT;
     }
 
-    /** Why nobody can tell where the requests go, such as text that is no JSON any more; empty: it can be told. */
+    /** The reason why the routing rules cannot be parsed, such as invalid JSON, or empty if they are valid. */
     default Optional<String> unreadable() {
         return Optional.empty();
     }
 
-    /** {@code HTTPRoute/cart}. */
+    /** Returns a name such as {@code HTTPRoute/cart}. */
     default String name() {
         return kind().kind() + "/" + object().getMetadata().getName();
     }

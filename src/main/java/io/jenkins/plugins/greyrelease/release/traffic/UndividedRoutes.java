@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Explains why an object that names a Service of the app is not a route that a release can divide. */
+/** Explains why a release cannot split traffic in an object that references a Service of the app. */
 public final class UndividedRoutes {
     private UndividedRoutes() {}
 
     /**
-     * One reason for each reference to a Service of the app in a route that does not lead to the app.
+     * For a route that sends no requests to the app, returns one reason per reference to a Service of the app.
      *
      * @param services the names of the app's Services
      */
@@ -39,7 +39,7 @@ public final class UndividedRoutes {
         return List.copyOf(reasons);
     }
 
-    /** One reason for each tcp or tls route of a VirtualService that leads to one of these Services. */
+    /** Returns one reason for each tcp or tls route of a VirtualService that targets one of the given Services. */
     public static List<String> otherProtocols(TrafficRoute<?> route, Set<String> services) {
         if (!(route instanceof RuleRoute rules)) {
             return List.of();
@@ -59,7 +59,7 @@ public final class UndividedRoutes {
         return route.target(ref).filter(target -> services.contains(target.service()));
     }
 
-    /** Whether an Ingress, or a route of the Gateway API or Istio in any namespace, leads to this Service. */
+    /** Whether an Ingress, or a Gateway API or Istio route in any namespace, references the given Service. */
     public static boolean leadsTo(GenericKubernetesResource object, Service service) {
         JsonNode spec = JsonTrees.of(object).path("spec");
         String name = service.getMetadata().getName();

@@ -5,42 +5,41 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A share of users, told by the last two digits of their ids. Who is among 1 % is among 10 % too: the same person stays
- * on the new version as the share grows. Ids are read as text, so that long ones lose no digit.
+ * A percentage of users, selected by the last two digits of their IDs. The first 1 % is a subset of the first 10 %, so
+ * a user stays on the new version as the share grows. IDs are treated as strings, so that long IDs lose no digits.
  *
- * <p>Routes match a header by a regular expression for the whole value. Worked example: 10 % of decimal ids are those
- * whose last two digits are 00 to 09, {@code ^(.*0[0-9]|[0-9])$}; an id of a single digit counts as if a 0 stood before
- * it.
+ * <p>Routes match the whole header value against a regular expression. Example: 10 % of decimal IDs are those that end
+ * in 00 to 09, {@code ^(.*0[0-9]|[0-9])$}. A single-digit ID is treated as having a leading 0.
  *
- * <p>Ids that are any text are told by their CRC-32, which nginx and HAProxy both have. Its highest bits decide, not
- * its remainder: among 10,000 e-mail addresses that are alike, the share is more exact so.
+ * <p>Free-form IDs are selected by their CRC-32, which both nginx and HAProxy support. The high bits are used instead
+ * of a remainder, because that gives a more accurate share for 10,000 similar e-mail addresses.
  *
  * @param in {@code header}, {@code cookie} or {@code body}
- * @param name of the header, the cookie or the field that has the id
- * @param ids what they look like
- * @param percent of the users
+ * @param name the name of the header, cookie or field that holds the ID
+ * @param ids the format of the IDs
+ * @param percent the percentage of users
  */
 public record UserShare(String in, String name, UserIds ids, int percent) {
     private static final String DIGITS = "0123456789abcdef";
-    /** How many values a CRC-32 has. */
+    /** The number of possible CRC-32 values. */
     private static final long HASHES = 1L << 32;
 
-    /** Whether the ids are in the body of requests, where only proxies with a script can read them. */
+    /** Whether the IDs are in the request body, which only scripted proxies can read. */
     boolean isInBody() {
         return in.equals("body");
     }
 
-    /** Whether the ids are hashed, which only proxies with a script can do. */
+    /** Whether the IDs are hashed, which only scripted proxies can do. */
     boolean isHashed() {
         return ids == UserIds.TEXT;
     }
 
-    /** Requests of these users. */
+    /** Matches requests from the selected users. */
     HeaderMatch chosen() {
         return matching(endings());
     }
 
-    /** Requests of any user. */
+    /** Matches all requests that have a user ID. */
     HeaderMatch all() {
         return matching(".+");
     }
@@ -49,22 +48,22 @@ public record UserShare(String in, String name, UserIds ids, int percent) {
         return HeaderMatch.pattern(in, name, id);
     }
 
-    /** Of the ids' digits: 10 or 16. */
+    /** The radix of the IDs: 10 or 16. */
     int base() {
         return ids == UserIds.HEXADECIMAL ? DIGITS.length() : 10;
     }
 
-    /** The users whose last two digits are a smaller number than this one are on the new version; 0 for hashed ids. */
+    /** The exclusive upper bound on the last two digits of the IDs on the new version, or 0 for hashed IDs. */
     int below() {
         return isHashed() ? 0 : Math.round(base() * base() * percent / 100f);
     }
 
-    /** The users whose id has a CRC-32 smaller than this one are on the new version, if ids are hashed. */
+    /** The exclusive upper bound on the CRC-32 of hashed IDs on the new version. */
     long crc32Below() {
         return HASHES * percent / 100;
     }
 
-    /** A regular expression for the ids, without anchors. */
+    /** A regular expression for the selected IDs, without anchors. */
     private String endings() {
         int base = base();
         int values = below();
@@ -83,7 +82,7 @@ public record UserShare(String in, String name, UserIds ids, int percent) {
         return "(" + String.join("|", endings) + ")";
     }
 
-    /** One digit from {@code first} to just before {@code end}. */
+    /** A character class for the digits from {@code first} (inclusive) to {@code end} (exclusive). */
     private static String digits(int first, int end) {
         StringBuilder all = new StringBuilder("[");
         for (char digit : DIGITS.substring(first, end).toCharArray()) {

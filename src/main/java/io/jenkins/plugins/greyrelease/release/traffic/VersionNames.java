@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The names of an app's Services, and of those that a release generates for each version of the app.
+ * The names of an app's Services, and of the per-version Services that a release generates.
  *
- * @param release the release id
- * @param services the app's Services whose references the release divides
- * @param subsets the Istio subsets whose references the release divides. Their Service need not be in {@code services}:
- *     it may also select the pods of other apps
+ * @param release the release ID
+ * @param services the app's Services whose references the release splits
+ * @param subsets the Istio subsets whose references the release splits. Their Service need not be in {@code services},
+ *     because it may also select the pods of other apps
  */
 public record VersionNames(String release, Set<String> services, Set<Target> subsets) {
     public VersionNames {
@@ -22,7 +22,7 @@ public record VersionNames(String release, Set<String> services, Set<Target> sub
         subsets = Set.copyOf(subsets);
     }
 
-    /** Without subsets. */
+    /** Creates an instance without subsets. */
     public VersionNames(String release, Set<String> services) {
         this(release, services, Set.of());
     }
@@ -36,7 +36,7 @@ public record VersionNames(String release, Set<String> services, Set<Target> sub
                 Set.copyOf(whole.get(false)));
     }
 
-    /** Whether the release divides references to this target. */
+    /** Whether the release splits references to this target. */
     public boolean includes(Target target) {
         return target.subset().isEmpty() ? services.contains(target.service()) : subsets.contains(target);
     }

@@ -15,17 +15,19 @@ import java.util.Set;
 
 /** The Services that select the pods of one version. Routes point to them while a release is in progress. */
 public final class VersionServices {
-    /** Annotation with the routes that the release names. A process that ends the release must know them. */
+    /**
+     * Annotation that lists the routes specified for the release. The process that ends the release needs this list.
+     */
     private static final String ROUTES = ReleaseLabels.MANAGER + "/routes";
 
     private VersionServices() {}
 
     /**
-     * A Service like the app's own that selects the pods of one version. It gets an address of its own: no cluster IP,
-     * node port or load balancer is copied.
+     * Builds a copy of the app's Service that selects only the pods of one version. The copy gets its own address: the
+     * cluster IP, node ports and load balancer are not copied.
      *
-     * @param hash value of the label {@code pod-template-hash} of those pods
-     * @param routes those that the release names
+     * @param hash the {@code pod-template-hash} label of those pods
+     * @param routes the routes specified for the release
      */
     public static Service of(Service own, String name, String release, Track track, String hash, List<String> routes) {
         var spec = own.getSpec();
@@ -53,7 +55,7 @@ public final class VersionServices {
                 .build();
     }
 
-    /** The existing Service with the selector and ports of the wanted one; empty if it has them. */
+    /** Returns the existing Service with the desired selector and ports, or empty if it already has them. */
     public static Optional<Service> updated(Service existing, Service wanted) {
         var spec = wanted.getSpec();
         if (spec.getSelector().equals(existing.getSpec().getSelector())
@@ -68,7 +70,7 @@ public final class VersionServices {
                 .build());
     }
 
-    /** The routes that the release names which generated this Service. */
+    /** The routes specified for the release that generated this Service. */
     public static List<String> routes(Service service) {
         return Workloads.annotation(service, ROUTES)
                 .map(routes -> List.of(routes.split(" ")))

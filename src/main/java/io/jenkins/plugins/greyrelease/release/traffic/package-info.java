@@ -1,6 +1,5 @@
 /**
- * Objects that say where requests go, such as routes of the Gateway API, and the Services that they point to while a
- * release divides the requests between two versions. Pure: what is written when, {@code release.decide.TrafficDecision}
- * says.
+ * Routing objects, such as Gateway API routes, and the Services that they point to while a release splits traffic
+ * between two versions. Pure: {@code release.decide.TrafficDecision} decides what to write and when.
  */
 package io.jenkins.plugins.greyrelease.release.traffic;

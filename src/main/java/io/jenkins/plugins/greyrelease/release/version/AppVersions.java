@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares versions of an app over all its clusters, by the images of its containers. Containers that only some
- * clusters have, such as an agent of one data centre, do not count.
+ * Compares versions of an app across all its clusters by their container images. Containers that only some clusters
+ * have, such as an agent for one data centre, are ignored.
  */
 final class AppVersions {
     private final List<RevisionHistory> fleet;
@@ -43,7 +43,8 @@ final class AppVersions {
     }
 
     /**
-     * Whether a container is missing in some cluster or has another image there, and no cluster has ever changed it.
+     * Whether a container is cluster-specific: it is missing or has a different image in some cluster, and no cluster
+     * has ever changed it.
      */
     private boolean isOwn(String name) {
         Set<String> everywhere = new HashSet<>();
@@ -58,7 +59,7 @@ final class AppVersions {
         return everywhere.size() > 1;
     }
 
-    /** Empty: there is no such container. */
+    /** The key of the container's image, or an empty string if there is no such container. */
     private String image(PodTemplateSpec template, String name) {
         return containers(template)
                 .filter(container -> name.equals(container.getName()))
@@ -67,7 +68,6 @@ final class AppVersions {
                 .orElse("");
     }
 
-    /** Which images are the same. */
     ImageKeys same() {
         return same;
     }
@@ -86,13 +86,13 @@ final class AppVersions {
                 .toList();
     }
 
-    /** Those images, with commas. */
+    /** The version's images as a comma-separated list. */
     String words(Revision revision) {
         return String.join(", ", images(revision));
     }
 
     /**
-     * One version for all clusters.
+     * Builds a single rollback target for all clusters.
      *
      * @param meant the chosen revision in each cluster that has one, all with the same images
      */

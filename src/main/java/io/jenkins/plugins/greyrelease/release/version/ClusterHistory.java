@@ -12,40 +12,39 @@ import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import io.jenkins.plugins.greyrelease.release.version.RevisionHistory.Revision;
 import java.util.Optional;
 
-/** What releases have done to an app in one cluster, from its Deployment, its ReplicaSets and its record. Pure. */
+/** The release history of an app in one cluster, derived from its Deployment, its ReplicaSets and its record. Pure. */
 public record ClusterHistory(HasMetadata stable, RevisionHistory revisions, AppRecord record) {
 
-    /** What is left of one release in a cluster. */
+    /** The remaining effect of one release in a cluster. */
     sealed interface Remains {
-        /** The release is in place, or in progress; undoing it restores this revision. */
+        /** The release is deployed or in progress. Undoing it restores the given revision. */
         record InPlace(Revision before) implements Remains {}
 
-        /** There is nothing to undo, for this reason. */
+        /** There is nothing to undo, for the given reason. */
         record Gone(String reason) implements Remains {}
 
-        /** The release may be in place, but the version before it cannot be determined. */
+        /** The release may still be deployed, but the previous version cannot be determined. */
         record Unknown(String reason) implements Remains {}
     }
 
-    /** The name of the cluster. */
     public String cluster() {
         return revisions.cluster();
     }
 
-    /** The id of the release that is in progress here; empty if there is none. */
+    /** The ID of the release in progress in this cluster, or an empty string if there is none. */
     String inProgress() {
         return Workloads.label(stable, ReleaseLabels.RELEASE);
     }
 
-    /** Whether the record has the last line of this release. */
+    /** Whether the record contains the final line of the given release. */
     boolean hasEnded(String release) {
         return record.of(release).stream().anyMatch(line -> line.is(Kind.ENDED));
     }
 
-    /** What is left of a release; empty if it never changed this cluster. */
+    /** The remaining effect of a release, or empty if it never changed this cluster. */
     Optional<Remains> remainsOf(String release) {
         if (inProgress().equals(release)) {
-            // While a finished cluster is being reverted, the labels describe the way back.
+            // While a finished cluster is being reverted, the target label holds the old version.
             boolean reverts = "revert".equals(Workloads.label(stable, ReleaseLabels.MODE));
             return Optional.of(restoring(
                     withHash(Workloads.label(stable, reverts ? ReleaseLabels.TARGET : ReleaseLabels.ORIGIN))));
@@ -66,7 +65,7 @@ public record ClusterHistory(HasMetadata stable, RevisionHistory revisions, AppR
     }
 
     private Remains remains(String release, ReleaseBeginning start) {
-        // Older records have no hashes. There, the name of the ReplicaSet identifies the release.
+        // Older records have no hashes, so the ReplicaSet name identifies the release instead.
         boolean hashes = !start.fromTemplate().isEmpty();
         Optional<Revision> brought = hashes ? withHash(start.toTemplate()) : firstRevisionOf(release);
         if (brought.filter(each -> each.hasPodsOf(revisions.now().template())).isEmpty()) {
@@ -91,7 +90,7 @@ public record ClusterHistory(HasMetadata stable, RevisionHistory revisions, AppR
                 .orElseGet(() -> new Remains.Unknown("the Deployment's history no longer has the version before it"));
     }
 
-    /** The first later release that changed this cluster and did not roll itself back. */
+    /** Reports the first later release that changed this cluster and did not roll itself back. */
     private Optional<Remains> successor(String release) {
         return record.events().stream()
                 .dropWhile(line -> !line.release().equals(release))

@@ -13,14 +13,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Finds out which image references mean the same image, whatever registry a cluster pulls it from: by digest or,
- * without one, by path and tag. A tag without a digest means the digest that another reference has beside the same tag,
- * if there is only one.
+ * Determines which image references denote the same image, regardless of registry. References are compared by digest if
+ * they have one, and otherwise by path and tag. A tag without a digest resolves to the digest that other references
+ * pair with that tag, if that digest is unique.
  */
 public final class ImageKeys {
     private final Map<String, Set<String>> digests = new HashMap<>();
 
-    /** @param images all that are to be compared */
+    /** @param images all references that will be compared */
     public ImageKeys(Collection<String> images) {
         for (String image : images) {
             ImageRef.parse(image).filter(ref -> ref.tag().isPresent()).ifPresent(ref -> ref.digest()
@@ -36,7 +36,6 @@ public final class ImageKeys {
                 .orElse(image);
     }
 
-    /** The keys of several images. */
     public Set<String> of(Collection<String> images) {
         return images.stream().map(this::of).collect(Collectors.toCollection(TreeSet::new));
     }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the version that a person names by an image, a tag, a digest or the number of a revision. Clusters number
- * revisions differently, so the number is looked up in one cluster, which gives the image. Pure.
+ * Resolves the version that a user specifies by image, tag, digest or revision number. Clusters number revisions
+ * differently, so a number is first resolved to an image in a cluster that has that revision. Pure.
  */
 public final class NamedVersion {
     private final String name;
@@ -58,7 +58,7 @@ public final class NamedVersion {
         if (!numbered.isEmpty()) {
             return new Choice.Go(editions.version(numbered), "");
         }
-        // if no cluster has it, each says what it has
+        // If no cluster has the version, each cluster later reports the revisions that it does have.
         return new Choice.Go(
                 RollbackTarget.of(
                         tagged.isEmpty()
@@ -79,7 +79,9 @@ public final class NamedVersion {
                 || PodImages.of(revision.template()).stream().anyMatch(image -> isNamed(image, wanted));
     }
 
-    /** By the whole name, by the name without its digest, by tag or by digest; a digest is the same in any registry. */
+    /**
+     * Matches by full reference, by reference without digest, by tag, or by digest. A digest matches in any registry.
+     */
     private static boolean isNamed(String image, String wanted) {
         String name = image.replaceFirst("@.*$", "");
         String digest = image.substring(name.length());

@@ -29,7 +29,7 @@ public final class RecordedRollbacks {
                 .equals(release));
     }
 
-    /** Somebody who rolls back to a version that was itself rolled back wants it again: it then counts as good. */
+    /** A version that was rolled back counts as good again once a user explicitly rolls back to it. */
     private void apply(List<RolledBackVersion> release) {
         boolean again = standing.removeIf(before -> release.stream()
                 .anyMatch(each -> each.asked()
@@ -41,19 +41,19 @@ public final class RecordedRollbacks {
         }
     }
 
-    /** The rollbacks that no other release is known to follow. */
+    /** The rollbacks of releases that have no known successor. */
     List<RolledBackVersion> newest() {
         return order.newest().stream()
                 .flatMap(release -> lines(release).limit(1))
                 .toList();
     }
 
-    /** The number of releases that no other release is known to follow; more than one if they share no cluster. */
+    /** The number of releases that have no known successor. It can exceed one if releases share no cluster. */
     int newestReleases() {
         return order.newest().size();
     }
 
-    /** What this release rolled back in this cluster. */
+    /** The version that the given release rolled back in the given cluster. */
     Optional<RolledBackVersion> of(String cluster, String release) {
         return byCluster.getOrDefault(cluster, List.of()).stream()
                 .filter(each -> each.release().equals(release))
@@ -70,8 +70,9 @@ public final class RecordedRollbacks {
     }
 
     /**
-     * The name of a ReplicaSet identifies the release that created it. One that another client created came after the
-     * rollback if it is newer than the revision that the rollback left running.
+     * Whether the revision was deployed after the rollback. A ReplicaSet's name identifies the release that created it.
+     * A ReplicaSet created by another client counts as later if it is newer than the revision that the rollback
+     * restored.
      */
     private boolean ranAfter(RolledBackVersion rollback, RevisionHistory past, Revision revision, ImageKeys same) {
         if (revision.released()) {

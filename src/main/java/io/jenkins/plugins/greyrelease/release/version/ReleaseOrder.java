@@ -43,14 +43,14 @@ final class ReleaseOrder {
         return after(first).contains(second);
     }
 
-    /** All releases; each one comes before those that it precedes. */
+    /** All releases in topological order, oldest first. */
     List<String> oldestFirst() {
         return next.keySet().stream()
                 .sorted(Comparator.comparingInt(id -> -after(id).size()))
                 .toList();
     }
 
-    /** The releases that no other release is known to follow. */
+    /** The releases that have no known successor. */
     List<String> newest() {
         return next.keySet().stream().filter(id -> after(id).isEmpty()).toList();
     }

@@ -15,18 +15,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an app has run in one cluster, from its revisions. Pure.
+ * The revision history of an app in one cluster. Pure.
  *
- * @param cluster name
- * @param now what runs
- * @param before what ran, the newest revision first
+ * @param cluster the cluster name
+ * @param now the current revision
+ * @param before the earlier revisions, newest first
  */
 public record RevisionHistory(String cluster, Revision now, List<Revision> before) {
     /**
      * One revision.
      *
-     * @param number of the revision; 0: not known
-     * @param release id of the release that created it; empty if the Deployment's own controller did
+     * @param number the revision number, or 0 if unknown
+     * @param release the ID of the release that created the revision, or an empty string if it came from an ordinary
+     *     rollout
      */
     public record Revision(long number, PodTemplateSpec template, String release) {
 
@@ -34,7 +35,10 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
             return !release.isEmpty();
         }
 
-        /** Whether both differ at most by labels and annotations, such as that of {@code kubectl rollout restart}. */
+        /**
+         * Whether the templates are equal apart from labels and annotations, such as the annotation that
+         * {@code kubectl rollout restart} sets.
+         */
         boolean hasPodsOf(PodTemplateSpec other) {
             return TemplateHash.same(bare(template), bare(other));
         }
@@ -69,7 +73,7 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
     }
 
     private static Revision revision(String app, WorkloadRevision set) {
-        // <app>-<release>-<hash>; the deployment controller names its own <app>-<hash>
+        // A release's ReplicaSet is named <app>-<release>-<hash>; an ordinary one is named <app>-<hash>.
         String name = set.name();
         int end = name.startsWith(app + "-") ? name.indexOf('-', app.length() + 1) : -1;
         return new Revision(
@@ -78,12 +82,15 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
                 end < 0 ? "" : name.substring(app.length() + 1, end));
     }
 
-    /** What runs, then what ran. */
+    /** The current revision, followed by the earlier ones. */
     Stream<Revision> all() {
         return Stream.concat(Stream.of(now), before.stream());
     }
 
-    /** The template of this version here: the running one if it has the version, else the newest one that does. */
+    /**
+     * This cluster's template for the given version: the current template if it matches, otherwise the newest one that
+     * does.
+     */
     public Optional<PodTemplateSpec> template(RollbackTarget version) {
         ImageKeys same = new ImageKeys(
                 Stream.concat(version.images().stream(), all().flatMap(each -> PodImages.of(each.template()).stream()))
@@ -95,7 +102,10 @@ public record RevisionHistory(String cluster, Revision now, List<Revision> befor
                 .map(Revision::template);
     }
 
-    /** The history, as {@code kubectl rollout history} numbers it: {@code 2 (shop/cart:2); 1 (shop/cart:1)}. */
+    /**
+     * Lists the earlier revisions, numbered as in {@code kubectl rollout history}:
+     * {@code 2 (shop/cart:2); 1 (shop/cart:1)}.
+     */
     public String words() {
         return before.stream()
                 .map(each -> each.number() + " (" + String.join(", ", PodImages.of(each.template())) + ")")

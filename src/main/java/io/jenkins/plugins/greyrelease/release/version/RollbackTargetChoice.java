@@ -14,22 +14,23 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the version that a rollback leads to, once for all clusters, from their ReplicaSets and their records. Pure.
+ * Chooses a single rollback target for all clusters, based on their ReplicaSets and records. Pure.
  *
- * <p>Images identify versions. Each cluster stays or goes back by one version, and all end on the same one. A version
- * that was itself rolled back is never chosen. If two versions are possible, the rollback is refused and names both.
+ * <p>Images identify versions. Each cluster either keeps its version or rolls back by one, and all end on the same
+ * version. A version that was itself rolled back is never chosen. If two versions are possible, the rollback is
+ * rejected with a message that lists both.
  */
 public final class RollbackTargetChoice {
     private final List<RevisionHistory> fleet;
     private final RecordedRollbacks records;
     private final AppVersions editions;
 
-    /** The result. */
+    /** The chosen version, or the reason why none can be chosen. */
     public sealed interface Choice {
         /**
-         * All clusters go to this version.
+         * All clusters roll back to this version.
          *
-         * @param nothing why no cluster has anything to do; empty: at least one has
+         * @param nothing the reason why no cluster needs a change, or an empty string if at least one does
          */
         record Go(RollbackTarget version, String nothing) implements Choice {}
 
@@ -44,11 +45,9 @@ public final class RollbackTargetChoice {
     }
 
     /**
-     * Chooses the version.
-     *
-     * @param to revision number or image; empty: the version before
-     * @param fleet the clusters to roll back, at least one, none with a release under way
-     * @param records what their records say
+     * @param to a revision number or image, or empty for the previous version
+     * @param fleet the clusters to roll back: at least one, and none with a release in progress
+     * @param records the rollbacks in those clusters' records
      */
     public static Choice choose(Optional<String> to, List<RevisionHistory> fleet, RecordedRollbacks records) {
         RollbackTargetChoice way = new RollbackTargetChoice(fleet, records);
@@ -97,7 +96,10 @@ public final class RollbackTargetChoice {
         return mixed ? meeting(previous) : common(previous);
     }
 
-    /** Whether the last release rolled back by itself, and its clusters run what they had before it. */
+    /**
+     * Whether the last release rolled back automatically, and its clusters still run the version from before that
+     * release.
+     */
     private boolean isAsItWas(RolledBackVersion last) {
         return !last.asked()
                 && fleet.stream().allMatch(past -> records.of(past.cluster(), last.release())
@@ -132,8 +134,8 @@ public final class RollbackTargetChoice {
     }
 
     /**
-     * The revisions to return to if the last release changed only other fields than images. Clusters that it did not
-     * change are not in the map.
+     * The revisions to roll back to if the last release changed only fields other than images. Clusters that it did not
+     * change are omitted.
      */
     private Map<RevisionHistory, Revision> settings() {
         Map<RevisionHistory, Revision> found = new LinkedHashMap<>();
@@ -162,7 +164,8 @@ public final class RollbackTargetChoice {
     }
 
     /**
-     * All clusters run the same version: chooses the one before it, on which all clusters with a history must agree.
+     * For clusters that all run the same version, chooses the previous version. All clusters with a history must agree
+     * on it.
      */
     private Choice common(Map<RevisionHistory, Revision> previous) {
         Map<Set<String>, Revision> readings = readings(previous.values());
@@ -187,7 +190,7 @@ public final class RollbackTargetChoice {
                         + advice(others);
     }
 
-    /** Clusters run different versions: chooses the one that each of them runs or ran just before. */
+    /** For clusters that run different versions, chooses the version that is current or previous in every cluster. */
     private Choice meeting(Map<RevisionHistory, Revision> previous) {
         Map<Set<String>, Revision> readings = new LinkedHashMap<>();
         for (RevisionHistory past : fleet) {

@@ -17,17 +17,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A version that was rolled back in one cluster, from the last line of the release in the record.
+ * A version that was rolled back in one cluster, read from the release's final line in the record.
  *
  * @param release the release that ended
- * @param asked whether a person asked for the rollback; otherwise the release had brought the version and rolled back
- *     by itself
- * @param from images of the version that was rolled back
- * @param template hash of its pod template
- * @param to images of the version that the cluster has had since; none: the record does not say
+ * @param asked true if a user requested the rollback, false if the release deployed the version and rolled back
+ *     automatically
+ * @param from the images of the version that was rolled back
+ * @param template the hash of that version's pod template
+ * @param to the images of the restored version, or empty if they were not recorded
  */
 public record RolledBackVersion(String release, boolean asked, List<String> from, String template, List<String> to) {
-    /** Its key in the line. */
+    /** The JSON key under which a record line stores the rollback. */
     public static final String KEY = "takenBack";
 
     public RolledBackVersion {
@@ -36,10 +36,11 @@ public record RolledBackVersion(String release, boolean asked, List<String> from
     }
 
     /**
-     * What the record keeps at the end of a release in one cluster; empty if nothing was rolled back there.
+     * Builds the JSON to record when a release ends in one cluster, or returns empty if nothing was rolled back in that
+     * cluster.
      *
-     * @param fresh the new template there
-     * @param old the one before
+     * @param fresh the cluster's new template
+     * @param old the cluster's previous template
      */
     public static Optional<ObjectNode> note(
             Outcome outcome, Change change, Optional<PodTemplateSpec> fresh, Optional<PodTemplateSpec> old) {
@@ -58,12 +59,12 @@ public record RolledBackVersion(String release, boolean asked, List<String> from
         return Optional.of(node);
     }
 
-    /** Whether only other fields than images were rolled back. */
+    /** Whether the rollback left the images unchanged. */
     boolean isOfSettings() {
         return from.equals(to);
     }
 
-    /** All rollbacks in a record, the oldest first. Skips lines that cannot be read. */
+    /** All rollbacks in a record, oldest first. Skips lines that cannot be parsed. */
     static List<RolledBackVersion> read(String events) {
         Map<String, String> brought = new HashMap<>();
         List<RolledBackVersion> found = new ArrayList<>();
@@ -76,7 +77,7 @@ public record RolledBackVersion(String release, boolean asked, List<String> from
         return found;
     }
 
-    /** The image that a release brought, if that was its only change. Format 1 describes other changes in words. */
+    /** The image that a release deployed, if that was its only change. Format 1 stores other changes as free text. */
     private static Optional<String> newImage(ReleaseBeginning start) {
         List<String> images = new ArrayList<>(start.to());
         images.removeAll(start.from());
@@ -88,7 +89,7 @@ public record RolledBackVersion(String release, boolean asked, List<String> from
                 : Optional.empty();
     }
 
-    /** @param brought the new image of each release, for last lines that lack the details of the rollback */
+    /** @param brought the new image of each release, as a fallback for final lines without rollback details */
     private static Optional<RolledBackVersion> read(RecordedEvent event, Map<String, String> brought) {
         String release = event.release();
         JsonNode node = event.line().path(KEY);

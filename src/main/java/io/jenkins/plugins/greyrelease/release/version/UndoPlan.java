@@ -14,16 +14,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How to undo particular releases. Pure.
+ * A plan for undoing specific releases. Pure.
  *
- * <p>A cluster is changed only if the last of these releases that changed it is still in place and no other release is
- * in progress for it. It then returns to exactly the pod template that it had before that release.
+ * <p>A cluster is changed only if the last of these releases that changed it is still deployed, and no other release is
+ * in progress for it. The cluster then gets exactly the pod template that it had before that release.
  *
- * @param clusters those to change, in the given order
- * @param version selects the template to restore in each of them; empty if there are none
- * @param interrupts whether one of the releases is still in progress, and must be rolled back first
- * @param skipped a sentence for each release that is left alone in some clusters
- * @param problems why the releases cannot be undone
+ * @param clusters the clusters to change, in the given order
+ * @param version selects the template to restore in each cluster; empty if there are no clusters to change
+ * @param interrupts whether one of the releases is still in progress and must be rolled back first
+ * @param skipped a message for each release that is skipped in some clusters
+ * @param problems the reasons why the releases cannot be undone
  */
 public record UndoPlan(
         List<Target> clusters,
@@ -41,24 +41,23 @@ public record UndoPlan(
     /**
      * A cluster to change.
      *
-     * @param release the release to undo there
+     * @param release the release to undo in this cluster
      * @param before the revision to restore
      */
     public record Target(ClusterHistory history, String release, Revision before) {
 
-        /** The name of the cluster. */
         public String cluster() {
             return history.cluster();
         }
 
-        /** Whether the cluster still has the template that the plan was made for, or already the one to restore. */
+        /** Whether the hash matches either the template that the plan was made for or the template to restore. */
         public boolean expects(String templateHash) {
             return Stream.of(history.revisions().now(), before)
                     .anyMatch(each -> TemplateHash.is(templateHash, each.template()));
         }
     }
 
-    /** @param releases ids, oldest first */
+    /** @param releases release IDs, oldest first */
     public static UndoPlan of(List<String> releases, List<ClusterHistory> fleet) {
         List<Target> targets = new ArrayList<>();
         Map<String, List<String>> skipped = new LinkedHashMap<>();
@@ -103,7 +102,10 @@ public record UndoPlan(
                 problems);
     }
 
-    /** A release that is in progress in this cluster, or in another one and has yet to reach this one. */
+    /**
+     * Finds another release that is in progress in this cluster, or that is in progress elsewhere and has yet to reach
+     * this cluster.
+     */
     private static Optional<String> otherRelease(ClusterHistory here, List<ClusterHistory> fleet, List<String> own) {
         return fleet.stream()
                 .filter(each -> !each.inProgress().isEmpty() && !own.contains(each.inProgress()))
@@ -116,8 +118,8 @@ public record UndoPlan(
     }
 
     /**
-     * The one version that all clusters ran before. Its images identify it if they select the right template in every
-     * cluster; otherwise hashes do.
+     * The version that all clusters ran before. It is identified by its images if they select the right template in
+     * every cluster, and otherwise by template hashes.
      */
     private static Optional<RollbackTarget> version(List<Target> targets) {
         if (targets.isEmpty()) {

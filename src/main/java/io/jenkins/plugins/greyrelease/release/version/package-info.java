@@ -1,2 +1,2 @@
-/** Which versions of an app there are, and which one a rollback leads to. Pure. */
+/** Identifies the versions of an app and chooses the target of a rollback. Pure. */
 package io.jenkins.plugins.greyrelease.release.version;

@@ -11,20 +11,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What preflight found in one cluster. */
+/** The result of preflight in one cluster. */
 public sealed interface PreflightResult {
 
     /** The cluster's name. */
     String cluster();
 
     /**
-     * The release may begin.
+     * The release may start.
      *
-     * @param stable the app's workload as it was read
+     * @param stable the app's workload as read from the cluster
      * @param template the new template as the API server admitted it
-     * @param autoscaler what scales the app
-     * @param limits the numbers agreed for this cluster
-     * @param unproven what could not be checked and does not stop the release, each in a sentence
+     * @param autoscaler the app's autoscalers
+     * @param limits the effective limits for this cluster
+     * @param unproven a warning for each condition that could not be verified but does not block the release
      * @param routes the routes and Services that the release would change
      */
     record Ready(
@@ -41,23 +41,23 @@ public sealed interface PreflightResult {
             routes = List.copyOf(routes);
         }
 
-        /** The same result with the template that the API server admitted. */
+        /** Returns a copy with the template that the API server admitted. */
         public Ready with(PodTemplateSpec admitted) {
             return new Ready(cluster, stable, admitted, autoscaler, limits, unproven, routes);
         }
     }
 
-    /** The new version is what runs already; nothing to do here. */
+    /** The cluster already runs the new version, so there is nothing to do. */
     record Done(String cluster, HasMetadata stable) implements PreflightResult {}
 
-    /** A release is under way here, its state is in {@code stable}'s labels. */
+    /** A release is in progress in this cluster. Its state is in the labels of {@code stable}. */
     record InProgress(String cluster, HasMetadata stable) implements PreflightResult {}
 
     /**
-     * The release must not begin.
+     * The release must not start.
      *
-     * @param problems every reason
-     * @param stable the app's workload; empty if there is none
+     * @param problems all reasons for the rejection
+     * @param stable the app's workload, or empty if it does not exist
      */
     record Refused(String cluster, List<String> problems, Optional<? extends HasMetadata> stable)
             implements PreflightResult {
@@ -66,23 +66,23 @@ public sealed interface PreflightResult {
         }
     }
 
-    /** The cluster did not answer as it should. */
+    /** The cluster was unreachable or returned an unexpected error. */
     record NoAnswer(String cluster, KubeException cause) implements PreflightResult {}
 
     /**
-     * Numbers agreed for one cluster.
+     * The effective limits for one cluster.
      *
-     * @param desired pods wanted when it began
-     * @param surge whether the canary is extra until the last batch
-     * @param surgeLimits pods above and below desired at most
-     * @param minReady how long a pod must be ready to count
-     * @param maxReplicas the autoscaler's upper bound, {@link Integer#MAX_VALUE} without one
+     * @param desired the desired replica count when the release started
+     * @param surge whether the canary pods run in addition to the stable pods until the last batch
+     * @param surgeLimits the maximum number of pods above and below the desired count
+     * @param minReady how long a pod must be ready to count as available
+     * @param maxReplicas the autoscaler's upper bound, or {@link Integer#MAX_VALUE} without an autoscaler
      */
     record Limits(int desired, boolean surge, SurgeLimits surgeLimits, Duration minReady, int maxReplicas) {
 
         /**
-         * The numbers of a release that is under way. By then {@code spec.replicas} is no longer what the app wants,
-         * and the autoscaler may have changed.
+         * Returns the limits for a release in progress. At that point {@code spec.replicas} is no longer the app's
+         * desired count, and the autoscaler may have changed.
          */
         public Limits underWay(HasMetadata stable, int pods) {
             String capacity = Workloads.label(stable, ReleaseLabels.CAPACITY);

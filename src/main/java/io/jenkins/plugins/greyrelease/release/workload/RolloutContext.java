@@ -24,23 +24,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a release knows about one of its clusters when it begins or goes on.
+ * The state of one cluster at the time that a release starts or resumes.
  *
- * @param member the cluster as it was configured when the release began or went on
- * @param selector of the app's pods
- * @param fresh the new template; empty if it is unknown and not needed
- * @param old the template before; empty if it is not in the history
- * @param limits the numbers agreed
- * @param standing how far the release is there
- * @param pods those that it had when a process went on with the release; empty: it was not under way there
- * @param check the highest batch that has started, and what its check has achieved
- * @param already whether the new version ran there before the release began
- * @param pause why the release is paused, from the labels; empty: it is not
- * @param backAll whether its labels say that the whole release rolls back
- * @param refusal why preflight refuses this cluster while the release is under way elsewhere; empty: it does not
- * @param unproven what preflight could not check and went on without
+ * @param member the cluster as configured when the release started or resumed
+ * @param selector the selector of the app's pods
+ * @param fresh the new template, or empty if it is unknown and not needed
+ * @param old the previous template, or empty if it is not in the history
+ * @param limits the effective limits
+ * @param standing the release's progress in this cluster
+ * @param pods the pod counts when the release was resumed, or empty if it was not in progress in this cluster
+ * @param check the highest batch that has started, and the progress of its check
+ * @param already whether the cluster ran the new version before the release started
+ * @param pause the pause reason from the labels, or empty if the release is not paused
+ * @param backAll whether the labels indicate that the whole release is rolling back
+ * @param refusal the reasons, if any, why preflight rejects this cluster while the release is in progress elsewhere
+ * @param unproven warnings about conditions that preflight could not verify
  * @param notApplied fields outside the pod template that differ between the manifest and this cluster
- * @param routes the routes and Services that the release will change; empty if it has already started here
+ * @param routes the routes and Services that the release will change; empty if it has already started in this cluster
  */
 public record RolloutContext(
         FleetMember member,
@@ -64,7 +64,7 @@ public record RolloutContext(
         routes = List.copyOf(routes);
     }
 
-    /** A cluster that has not begun and may. */
+    /** Creates the context of a cluster that passed preflight and has not started yet. */
     public static RolloutContext ready(FleetMember member, ReleaseSpec spec, PreflightResult.Ready ready) {
         HasMetadata stable = ready.stable();
         RolloutProgress progress =
@@ -79,7 +79,7 @@ public record RolloutContext(
                         ready.routes());
     }
 
-    /** A cluster that has not begun and may not, while the release is under way elsewhere. */
+    /** Creates the context of a cluster that failed preflight while the release is in progress elsewhere. */
     public static RolloutContext refused(
             WorkloadStrategy strategy, FleetMember member, ReleaseSpec spec, PreflightResult.Refused no) {
         PreflightResult.Limits limits =
@@ -103,17 +103,20 @@ public record RolloutContext(
                 Integer.MAX_VALUE);
     }
 
-    /** A cluster that does not answer while the release rolls back in the others. Its state is unknown. */
+    /**
+     * Creates the context of a cluster that is unreachable while the release rolls back in the others. Its state is
+     * unknown.
+     */
     public static RolloutContext silent(FleetMember member, ReleaseSpec spec, String why) {
         return unlocked(
                 member, new LabelSelector(), noPods(spec), RolloutProgress.unreachable(member.name()), List.of(why));
     }
 
     /**
-     * A cluster that runs the new version and has no lock.
+     * Creates the context of a cluster that runs the new version and has no lock.
      *
-     * @param before the previous template; empty if it is not in the history
-     * @param already whether it had that version before this release started
+     * @param before the previous template, or empty if it is not in the history
+     * @param already whether the cluster had the new version before this release started
      */
     public static RolloutContext finished(
             FleetMember member,
@@ -127,17 +130,17 @@ public record RolloutContext(
                 .with(WorkloadFields.template(stable), before, already, List.of(), notApplied, List.of());
     }
 
-    /** The highest batch that has started; 0: none. */
+    /** The highest batch that has started, or 0 if none has. */
     public int batch() {
         return check.batch();
     }
 
-    /** Whether it is one of {@link #silent}. */
+    /** Whether this context was created by {@link #silent}. */
     public boolean isSilent() {
         return !refusal.isEmpty() && standing.unreachable();
     }
 
-    /** A cluster without this release's lock, whose templates are not known. */
+    /** Creates the context of a cluster that this release has not locked and whose templates are unknown. */
     private static RolloutContext unlocked(
             FleetMember member,
             LabelSelector selector,
@@ -187,7 +190,7 @@ public record RolloutContext(
                 changedRoutes);
     }
 
-    /** The new version in words, with the image references of this cluster. */
+    /** Describes the new version, using this cluster's image references. */
     public String brings(ReleaseSpec.Change asked) {
         List<String> before = old.map(PodImages::of).orElse(List.of());
         List<String> images = fresh.map(PodImages::of).orElse(List.of()).stream()
@@ -199,11 +202,11 @@ public record RolloutContext(
     }
 
     /**
-     * The specification for this cluster.
+     * Builds the rollout specification for this cluster.
      *
-     * @param plan value of {@code ReleaseLabels.PLAN}
-     * @param revert whether it rolls back to the old template
-     * @return empty if the wanted template is no longer known
+     * @param plan the value of {@code ReleaseLabels.PLAN}
+     * @param revert whether to roll back to the old template
+     * @return empty if the target template is no longer known
      */
     public Optional<RolloutTerms> terms(ReleaseSpec spec, String plan, RolloutTerms.Holder holder, boolean revert) {
         Optional<PodTemplateSpec> runs = revert ? fresh : old;
@@ -228,17 +231,15 @@ public record RolloutContext(
                         spec.traffic()));
     }
 
-    /** Whether the release had begun here before this process drove it. */
+    /** Whether the release had started in this cluster before this process became its owner. */
     public boolean hasBegun() {
         return batch() > 0 || standing.stage() != Stage.UNTOUCHED && standing.stage() != Stage.FORWARD;
     }
 
-    /** Its name. */
     public String name() {
         return member.name();
     }
 
-    /** Its API. */
     public Cluster cluster() {
         return member.cluster();
     }

@@ -21,19 +21,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Everything in a release that depends on the kind of workload. The engine does the rest: Leases, the lock, commands,
+ * The parts of a release that depend on the kind of workload. The engine handles the rest: Leases, the lock, commands,
  * pauses, checks, traffic, and the order of clusters.
  *
- * <p>The engine never builds the new pod template. It takes it from the results of {@link #preflight} and
- * {@link #inProgress}, so a strategy may as well read it from a workload that another tool has updated.
+ * <p>The engine never builds the new pod template, but takes it from the results of {@link #preflight} and
+ * {@link #inProgress}. A strategy can therefore also read the template from a workload that another tool has updated.
  */
 public interface WorkloadStrategy extends WorkloadModel {
 
     /**
-     * Checks whether a release may start in one cluster, with reads and dry runs only. Never fails.
+     * Checks whether a release may start in one cluster, using only reads and dry runs. The future never completes
+     * exceptionally.
      *
-     * @param spec the release as it is in every cluster
-     * @param release the id that a new release would have
+     * @param spec the fleet-wide release specification
+     * @param release the ID that a new release would have
      */
     CompletableFuture<PreflightResult> preflight(
             FleetMember member, ReleaseSpec spec, String release, ImageSources images, TrafficBackends traffic);
@@ -41,21 +42,24 @@ public interface WorkloadStrategy extends WorkloadModel {
     /**
      * Reads the progress of the release that has locked this workload.
      *
-     * @param spec the release as it is in this cluster, see {@link ImageSources#in}
+     * @param spec the specification resolved for this cluster, see {@link ImageSources#in}
      */
     CompletableFuture<RolloutContext> inProgress(FleetMember member, ReleaseSpec spec, HasMetadata workload);
 
-    /** As {@link #inProgress}, for a workload that has the new version and no lock. */
+    /** Like {@link #inProgress}, but for a workload that has the new version and no lock. */
     CompletableFuture<RolloutContext> ended(
             FleetMember member, ReleaseSpec spec, HasMetadata workload, boolean byThisRelease);
 
-    /** The limits of a release of this workload, without regard to autoscalers. */
+    /** The limits for a release of this workload, ignoring autoscalers. */
     PreflightResult.Limits limits(ReleaseSpec spec, HasMetadata workload);
 
     /** The decisions for a snapshot in which the workload exists. */
     WorkloadDecision decide(AppSnapshot seen, RolloutGoal goal, RolloutTerms terms);
 
-    /** Whether this action brings the new template into the cluster, so that its ConfigMap must exist before. */
+    /**
+     * Whether this action introduces the new template into the cluster, in which case the template's ConfigMap must be
+     * created first.
+     */
     boolean introducesTemplate(RolloutAction action);
 
     /** The next action in one cluster. Pure. */

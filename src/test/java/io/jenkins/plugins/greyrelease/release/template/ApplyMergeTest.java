@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import org.junit.jupiter.api.Test;
 
-/** What comes of it is what {@code kubectl apply} makes of the same three, but where it mixes things up. */
+/** The three-way merge matches {@code kubectl apply}, except where kubectl confuses list items that share a key. */
 class ApplyMergeTest {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES, JsonReadFeature.ALLOW_SINGLE_QUOTES)
@@ -62,7 +62,7 @@ class ApplyMergeTest {
         assertMerged("{args: ['x']}", "{args: ['a', 'b']}", "{args: ['a', 'c']}", "{args: ['a', 'b']}");
     }
 
-    /** A port that is open for TCP and UDP is there twice under its number. */
+    /** A port that is open for both TCP and UDP appears twice with the same merge key. */
     @Test
     void itemsThatShareTheirKeyAreNotMixedUp() {
         String dns = "{containerPort: 53, protocol: 'UDP'}, {containerPort: 53, protocol: 'TCP'}";

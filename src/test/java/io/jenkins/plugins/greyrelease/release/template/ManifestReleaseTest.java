@@ -20,7 +20,7 @@ import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A release from a manifest does with the pod template what {@code kubectl apply} would do with it. */
+/** A release from a manifest changes the pod template as {@code kubectl apply} would. */
 class ManifestReleaseTest {
     private static final String A = "gd9-a";
 
@@ -192,7 +192,7 @@ class ManifestReleaseTest {
             """.formatted(image, container), Rig.NS, "cart");
     }
 
-    /** As {@code kubectl apply} leaves it. */
+    /** Adds the last-applied annotation, as {@code kubectl apply} does. */
     private static Deployment applied(Deployment file) {
         return new DeploymentBuilder(file)
                 .editMetadata()

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What goes with the next manifest where no annotation says what was applied. */
+/** Tests which fields the next manifest removes when there is no last-applied annotation. */
 class OwnedFieldsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String CART = "k:{\"name\":\"cart\"}";
@@ -51,7 +51,7 @@ class OwnedFieldsTest {
         return JSON.convertValue(entry, ManagedFieldsEntry.class);
     }
 
-    /** JSON in single quotes, but for the keys in it that are JSON themselves. */
+    /** Parses JSON written with single quotes. Double quotes are reserved for keys that are themselves JSON. */
     private static JsonNode read(String text) {
         try {
             return JSON.readTree(text.replace("\"", "\\\"").replace('\'', '"'));

@@ -52,7 +52,7 @@ class SpoiledModesTest {
                 .build();
     }
 
-    /** The app with these volumes, one after the other. */
+    /** Deploys the app with each of the given volumes in turn. */
     private void ran(Volume first, Volume... later) {
         StoredCluster.createKeys(rig.servers.get("gd9-a"));
         rig.app("gd9-a", with(Rig.deployment("cart", 2, "cart:v1"), first));

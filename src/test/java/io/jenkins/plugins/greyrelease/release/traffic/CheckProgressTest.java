@@ -27,13 +27,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A release stores in its cluster what a check has achieved. However often its process is killed:
+ * A release stores the progress of a check in its cluster. No matter how often its process is killed:
  *
  * <ol>
  *   <li>the share of requests changes only as it would without a kill;
  *   <li>no check runs after all requests were switched;
- *   <li>the old pods stay for the whole hold after the switch, and the hold does not start again;
- *   <li>pods that fail while no process runs are noticed before the old pods go.
+ *   <li>the old pods stay for the whole soak after the switch, and the soak does not restart;
+ *   <li>pods that fail while no process runs are detected before the old pods are removed.
  * </ol>
  */
 class CheckProgressTest {

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A user removes or rewrites the rules that a release has divided. */
+/** Tests a user removing or rewriting the rules that a release has split. */
 class EditedRoutesTest {
     private static final String CART = Shop.rule("/cart", "cart");
 

@@ -24,9 +24,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** A gateway in front of one cluster of a {@link Rig}; it notes each request that no pod would answer. */
+/**
+ * A fake gateway in front of one cluster of a {@link Rig}. It records every routing state in which requests would reach
+ * no pod.
+ */
 final class Gateway {
-    /** How long a controller takes to write into a route's status that it has read it. */
+    /** The delay before the controller updates a route's observedGeneration. */
     private static final Duration READ = Duration.ofMillis(40);
 
     private static final Duration FOLLOWED = Duration.ofMillis(2700);
@@ -34,20 +37,20 @@ final class Gateway {
     private final Rig rig;
     private final ApiServer server;
     private final SimulatedGateway gateway;
-    /** Share of requests for the new version, each time it changed. */
+    /** The history of the new version's share of requests, in percent. */
     final List<Long> shares = new ArrayList<>();
 
     final List<String> lost = new ArrayList<>();
 
-    /** Pods of the gateway that get no news from their controller. */
+    /** The gateway pods that receive no updates from their controller. */
     final Set<String> stuck = new TreeSet<>();
 
     private final Map<String, Optional<String>> redirects = new TreeMap<>();
 
-    /** Whether it knows no regular expressions. */
+    /** Whether the gateway rejects regular expression matches. */
     boolean plain;
 
-    /** Whether the controller is away, so that nobody reads routes and writes their status. */
+    /** Whether the controller is down, so that route status is not updated. */
     private boolean away;
 
     Gateway(Rig rig, String cluster) {
@@ -61,7 +64,7 @@ final class Gateway {
         });
     }
 
-    /** A route to the Service {@code cart}, as somebody applies it. */
+    /** Creates a route to the Service {@code cart}, as a user would. */
     GenericKubernetesResource route(String rules) {
         GenericKubernetesResource route = new GenericKubernetesResource();
         route.setApiVersion("gateway.networking.k8s.io/v1");
@@ -73,7 +76,7 @@ final class Gateway {
         return server.create(Rig.OWNER, Kind.HTTP_ROUTE, route);
     }
 
-    /** The Gateway of the {@link #route}, whose GatewayClass lists these features. */
+    /** Creates the Gateway of the {@link #route}, with a GatewayClass that lists the given features. */
     void supports(String... features) {
         server.create(Rig.OWNER, Kind.GATEWAY_CLASS, object("GatewayClass", "traefik", Map.of()));
         GenericKubernetesResource listed = Serialization.clone(server.get(Kind.GATEWAY_CLASS, null, "traefik"));
@@ -98,8 +101,8 @@ final class Gateway {
     }
 
     /**
-     * Gives the gateway pods that can be asked, behind a Service as the Gateway API wants it. They follow a route after
-     * 2.7 s, and redirect requests with the header that one of its rules names.
+     * Creates gateway pods that can be probed, behind a Service labelled as the Gateway API specifies. They apply a
+     * route after 2.7 s, and redirect requests that have the probe rule's header.
      */
     void pods(int count) {
         rig.app("web", count).settled();
@@ -126,7 +129,7 @@ final class Gateway {
         });
     }
 
-    /** All pods but those that are {@link #stuck} follow the route as it is. */
+    /** Applies the current route on all pods that are not {@link #stuck}. */
     void followAll() {
         Optional<String> now =
                 Route.of(route()).rules().findValuesAsText("hostname").stream().findFirst();
@@ -161,7 +164,7 @@ final class Gateway {
         return server.get(Kind.HTTP_ROUTE, Rig.NS, "cart");
     }
 
-    /** The controller goes away, or comes back and reads what has changed meanwhile. */
+    /** Stops the controller, or restarts it so that it observes the changes that it missed. */
     void away(boolean now) {
         away = now;
         read();
@@ -210,7 +213,7 @@ final class Gateway {
         }
     }
 
-    /** Lets the gateway follow what was written last. */
+    /** Advances time until the gateway has applied the last write. */
     void follow() {
         rig.time.advance(Duration.ofSeconds(10));
     }

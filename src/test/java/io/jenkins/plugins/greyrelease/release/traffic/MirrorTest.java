@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Copies of requests for the new version, beside the weights. */
+/** Tests mirroring requests to the new version in addition to the weights. */
 class MirrorTest {
     private static final String MIRROR = "HTTPRouteRequestMirror";
     private static final String PERCENT = "HTTPRouteRequestPercentageMirror";

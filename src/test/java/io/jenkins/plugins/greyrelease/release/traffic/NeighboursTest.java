@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A traffic release next to other apps, and while users edit the same objects. */
+/** Tests a traffic release alongside other apps, and with concurrent user edits of the same objects. */
 class NeighboursTest {
     private static final String CART = Shop.rule("/", "cart");
     private static final String SPLIT =

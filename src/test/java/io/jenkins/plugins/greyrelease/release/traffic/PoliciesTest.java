@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is attached to a Service or to a rule stays in effect during a release, or the release is rejected. */
+/** Policies that are attached to a Service or rule stay in effect during a release, or else the release is rejected. */
 class PoliciesTest {
     private static final Kind<GenericKubernetesResource> TLS = PolicyKind.BACKEND_TLS.kind();
     private static final String MEMBERS = "{name: members, backendRefs: [{name: cart, port: 80}]}";

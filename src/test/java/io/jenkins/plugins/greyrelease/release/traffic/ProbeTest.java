@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Gateways whose pods tell which form of a route they follow. */
+/** Tests probing gateway pods for the route version that they have applied. */
 class ProbeTest {
     private static final String RULE = "{\"backendRefs\": [{\"name\": \"cart\", \"port\": 80, \"weight\": 1}]}";
     private static final String PLAIN = "[" + RULE + "]";
@@ -31,7 +31,7 @@ class ProbeTest {
                 .build());
     }
 
-    /** From the write of a weight until the check begins. */
+    /** The time from writing a weight until the check starts. */
     private Duration waited() {
         rig.untilSaid("send 5 % of the requests of HTTPRoute/cart to the new version");
         Duration written = rig.time.elapsed();

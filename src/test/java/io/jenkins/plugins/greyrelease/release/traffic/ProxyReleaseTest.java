@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Releases that write rules for proxies, with a proxy that follows late. */
+/** Tests releases that write proxy rules, against a proxy that applies them with a delay. */
 class ProxyReleaseTest {
     private static final String RULES = "{\n  \"cart\" :{\"endpoints\": [ \"cart.shop.svc:80\" ]}\n}";
 
@@ -115,7 +115,10 @@ class ProxyReleaseTest {
                 && (!call.kind().equals(Kind.CONFIG_MAP) || "edge-rules".equals(call.name()));
     }
 
-    /** A process that knows nothing of the rules takes back what the one before it has left, wherever that died. */
+    /**
+     * A process whose specification does not mention the rules rolls back the previous process's changes, wherever that
+     * process died.
+     */
     @ParameterizedTest
     @EnumSource(Moment.class)
     void whoeverTakesTheReleaseBackPutsTheRulesBack(Moment moment) {

@@ -75,7 +75,10 @@ class ProxyRulesTest {
                         + "\"users\":{\"in\":\"body\",\"name\":\"uid\",\"base\":10,\"below\":7}}");
     }
 
-    /** A script that does not know {@code crc32Below} finds nobody below 0, and so keeps all on the old version. */
+    /**
+     * A script that does not support {@code crc32Below} uses {@code below}, which is 0, and so keeps all users on the
+     * old version.
+     */
     @Test
     void idsThatAreTextHaveALimitForTheirHash() {
         TrafficPolicy policy = new TrafficPolicy(

@@ -91,7 +91,7 @@ class RouteRulesTest {
         assertThat(divided).hasSize(2);
     }
 
-    /** Gateways take the first of two rules that are as exact as each other. */
+    /** Gateways choose the first of two equally specific rules. */
     @Test
     void aRuleOfSomebodyElseStaysBeforeOurs() {
         ArrayNode before = rules("[{'name': 'all', 'backendRefs': [{'name': 'cart', 'weight': 1}]},"

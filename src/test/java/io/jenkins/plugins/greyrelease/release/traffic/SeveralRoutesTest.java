@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** An app behind several routes, of which one has several rules for it and one is for gRPC. */
+/** Tests an app behind several routes, including one with several rules for the app and a GRPCRoute. */
 class SeveralRoutesTest {
     private static final Map<String, ?> CART = Map.of("name", "cart", "port", 80, "weight", 1);
 

@@ -25,7 +25,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A namespace in which {@code cart} shares a label with {@code search}, each with a Service of its name. */
+/**
+ * A test namespace in which {@code cart} shares a label with {@code search}. Each app has a Service of the same name.
+ */
 public final class Shop {
     public static final String CLUSTER = "gd9-a";
 
@@ -84,7 +86,7 @@ public final class Shop {
         return JSON.valueToTree(YAML.unmarshal("value: " + text, Map.class).get("value"));
     }
 
-    /** Changes an object as its owner. */
+    /** Edits an object as a user would. */
     public <T extends HasMetadata> void edit(Kind<T> kind, String name, Consumer<ObjectNode> change) {
         ObjectNode object = get(kind, name);
         change.accept(object);
@@ -118,7 +120,7 @@ public final class Shop {
         return state(server);
     }
 
-    /** What users have set in all Services, routes and policies. */
+    /** The specs, labels and annotations of all Services, routes and policies. */
     public static Map<String, List<JsonNode>> state(ApiServer server) {
         Map<String, List<JsonNode>> state = new TreeMap<>();
         Stream.<Kind<?>>concat(
@@ -133,12 +135,14 @@ public final class Shop {
         return state;
     }
 
-    /** 10 % in the first of two batches, and these requests always for the new version. */
+    /**
+     * A policy that sends 10 % of requests, and all matching requests, to the new version in the first of two batches.
+     */
     public static TrafficPolicy weights(String... match) {
         return TrafficPolicy.of(true, List.of(100, 1000), List.of(match));
     }
 
-    /** 10 % of the users in the first of two batches. */
+    /** A policy that puts 10 % of users on the new version in the first of two batches. */
     public static TrafficPolicy users() {
         return new TrafficPolicy(
                 true, List.of(), List.of(), List.of(), "cookie uid", false, false, List.of(10, 100), 0, false);

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TrafficBackendsTest {
-    /** What somebody else adds; it does not look for its objects. */
+    /** A third-party backend without automatic discovery. */
     private static final class Foreign implements TrafficBackend<ConfigMap> {
         @Override
         public Kind<ConfigMap> kind() {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The process dies between any two writes of a release that sends requests to both versions. */
+/** Kills the process between any two writes of a release that splits traffic between both versions. */
 @Order(1)
 class TrafficCrashTest {
     private static final String PLAIN = "[{\"backendRefs\": [{\"name\": \"cart\", \"port\": 80, \"weight\": 1}]}]";
@@ -35,14 +35,14 @@ class TrafficCrashTest {
         return call.write() && !call.kind().equals(Kind.LEASE) && !call.kind().equals(Kind.CONFIG_MAP);
     }
 
-    /** In two clusters, each version with the share of its pods. */
+    /** Uses two clusters, with weights proportional to the pod counts. */
     @ParameterizedTest
     @CsvSource({"false, BEFORE", "false, AFTER", "true, BEFORE", "true, AFTER"})
     void theNextProcessGoesOnOrBackAndNoRequestIsLost(boolean rejected, Moment moment) {
         dies(rejected, moment, TrafficPolicy.of(true, List.of(), List.of()), "gd9-a", "gd9-b");
     }
 
-    /** Weights, testers, users and copies together. */
+    /** Combines weights, a header match, routing by user and mirroring. */
     @ParameterizedTest
     @CsvSource({"false, BEFORE", "false, AFTER", "true, BEFORE", "true, AFTER"})
     void soItIsWithEverythingThatARouteCanSay(boolean rejected, Moment moment) {
@@ -60,7 +60,7 @@ class TrafficCrashTest {
         dies(rejected, moment, all, "gd9-b");
     }
 
-    /** Every other write, before or after it: the two moments together are all there are. */
+    /** Kills the process at every second write. Together, BEFORE and AFTER cover all points between writes. */
     private static void dies(boolean rejected, Moment moment, TrafficPolicy traffic, String... clusters) {
         int died = 0;
         for (int write = 1; write < LONGEST; write += 2) {
@@ -79,7 +79,7 @@ class TrafficCrashTest {
                 return CompletableFuture.completedFuture(fails ? new Verdict.Rejected("errors") : new Verdict.Passed());
             };
             ControllerProcess life = new ControllerProcess();
-            // until the check fails, all is as in the release that succeeds
+            // Until the check fails, the writes are the same as in a successful release.
             life.dieAt(call -> matters(call) && failed.get() == rejected, write, moment);
             ReleaseSpec spec =
                     rig.specs("cart", Rig.pods(1), Rig.rest()).traffic(traffic).build();
@@ -91,7 +91,8 @@ class TrafficCrashTest {
             died++;
             if (Stream.of(clusters).allMatch(each -> Workloads.label(rig.stable(each, "cart"), ReleaseLabels.RELEASE)
                     .isEmpty())) {
-                // That was the last write, so a new release follows. It is refused until the controller has seen that.
+                // That was the last write, so a new release starts. Preflight rejects it until the controller has
+                // observed that write.
                 rig.time.advance(Duration.ofSeconds(1));
             }
             ReleaseResult result = rig.end(rig.start(spec));

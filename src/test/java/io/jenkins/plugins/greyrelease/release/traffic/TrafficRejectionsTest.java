@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Preflight rejects what cannot take effect, with the true reason. */
+/** Preflight rejects traffic settings that cannot take effect, and reports the actual cause. */
 class TrafficRejectionsTest {
     private final Shop shop = new Shop();
 

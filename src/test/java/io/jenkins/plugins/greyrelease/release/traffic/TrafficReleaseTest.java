@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Releases that set the weights of routes, with a gateway that follows late. */
+/** Tests releases that set route weights, against a gateway that applies them with a delay. */
 class TrafficReleaseTest {
     private static final String PLAIN = """
             [{"matches": [{"path": {"type": "PathPrefix", "value": "/"}}],

@@ -19,7 +19,10 @@ class VersionServicesTest {
               sessionAffinityConfig: {clientIP: {timeoutSeconds: 600}}
             """, Service.class);
 
-    /** Whoever comes back within the time goes to the same pod, as long as the share sends him to the same version. */
+    /**
+     * A client that returns within the timeout reaches the same pod, provided that the split sends it to the same
+     * version.
+     */
     @Test
     void keepsSessionsAndProtocolsAndTakesNoAddress() {
         var spec = VersionServices.of(OWN, "cart-stable-x7f2", "x7f2", Track.STABLE, "5d8f", List.of())

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Which version "back" is, from what clusters have run. */
+/** Tests how the rollback target is chosen from the clusters' revision histories. */
 class RollbackTargetChoiceTest {
     private static final String D1 = "@sha256:" + "1".repeat(64);
 
-    /** @param tags those of the revisions, the one that runs first */
+    /** @param tags the image tags of the revisions, starting with the current one */
     private static RevisionHistory past(String cluster, String... tags) {
         List<Revision> all = new ArrayList<>();
         for (int i = 0; i < tags.length; i++) {

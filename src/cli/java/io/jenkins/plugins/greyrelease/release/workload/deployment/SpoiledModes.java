@@ -24,12 +24,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /**
- * File modes of a Deployment's volumes that a release of format 1 wrote wrongly: see {@link FileModes}.
+ * File modes of a Deployment's volumes that a format 1 release corrupted. See {@link FileModes}.
  *
- * @param release that is under way; empty: none is
- * @param changes such as {@code volume keys: 0004, it was 0770}
- * @param patch corrects them, as a JSON Patch of the Deployment; the API server refuses it if the volumes have changed
- *     by then
+ * @param release the release in progress, or an empty string if there is none
+ * @param changes descriptions such as {@code volume keys: 0004, it was 0770}
+ * @param patch a JSON Patch for the Deployment that fixes the modes. The API server rejects it if the volumes have
+ *     changed in the meantime
  */
 public record SpoiledModes(String namespace, String app, String release, List<String> changes, String patch) {
     private static final String APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
@@ -40,10 +40,10 @@ public record SpoiledModes(String namespace, String app, String release, List<St
     }
 
     /**
-     * Finds such Deployments.
+     * Finds the Deployments with corrupted file modes.
      *
-     * @param namespace null for all
-     * @return fails with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}
+     * @param namespace null for all namespaces
+     * @return a future that may fail with a {@link io.jenkins.plugins.greyrelease.kube.KubeException}
      */
     public static CompletableFuture<List<SpoiledModes>> find(Cluster cluster, String namespace) {
         return cluster.list(Kind.DEPLOYMENT, namespace, Selector.EVERYTHING)
@@ -55,9 +55,9 @@ public record SpoiledModes(String namespace, String app, String release, List<St
     }
 
     /**
-     * The wrong modes of one Deployment. The right ones come from the newest ReplicaSet that has them, else from the
-     * annotation of {@code kubectl apply}. A release that ended has written all ReplicaSets again: if neither has the
-     * right mode, one that hardly anybody wants is taken for a misread one.
+     * Finds the corrupted modes of one Deployment. The correct values come from the newest ReplicaSet that has them, or
+     * else from the last-applied annotation. A completed release has rewritten all ReplicaSets, so neither source may
+     * have the correct value. In that case an implausible mode is assumed to have been misparsed.
      */
     static Optional<SpoiledModes> of(Deployment deployment, List<ReplicaSet> sets) {
         List<ReplicaSet> owned = sets.stream()
@@ -111,7 +111,7 @@ public record SpoiledModes(String namespace, String app, String release, List<St
             return Json.readTree(annotations == null ? "{}" : annotations.getOrDefault(APPLIED, "{}"))
                     .at("/spec/template/spec/volumes");
         } catch (JsonProcessingException e) {
-            // somebody edited the annotation: as if there were none
+            // Ignore an annotation that a user has corrupted.
             return Json.createArrayNode();
         }
     }

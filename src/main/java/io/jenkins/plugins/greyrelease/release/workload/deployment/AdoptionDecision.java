@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The second half of the hand-over, after the canary was deleted: the stable Deployment adopts the canary's ReplicaSet,
- * and its own old ReplicaSets come back into its history.
+ * The second half of the hand-over, after the canary was deleted. The stable Deployment adopts the canary's ReplicaSet,
+ * and its old ReplicaSets are restored to its revision history.
  */
 final class AdoptionDecision {
     private static final Duration GONE = Duration.ofSeconds(2);
@@ -37,7 +37,10 @@ final class AdoptionDecision {
         return complete(view).or(() -> unpark(view)).or(() -> doubles(view)).orElseGet(() -> wake(view));
     }
 
-    /** Somebody deleted the canary with all its pods: stable has to create pods now, from whatever template it has. */
+    /**
+     * Handles a canary that another client deleted together with its pods. The stable Deployment must create pods
+     * immediately, from whichever template it has.
+     */
     private static RolloutAction lost(DeploymentView view) {
         if (view.canary().isPresent() && view.desired() > 0 && view.fresh().active() > 0) {
             return new Wait("canary " + view.terms().canaryName() + " to be gone", Duration.ZERO);
@@ -54,8 +57,8 @@ final class AdoptionDecision {
     }
 
     /**
-     * Waits until the garbage collector and the deployment controller have changed the owner; after a while changes it
-     * itself.
+     * Waits for the garbage collector and the deployment controller to change the ReplicaSet's owner. After a timeout,
+     * sets the owner directly.
      */
     private static RolloutAction adopt(DeploymentView view, ReplicaSet set) {
         Duration left = RollbackDecision.COLLECTION.minus(view.idle());
@@ -86,7 +89,8 @@ final class AdoptionDecision {
         int updated = Optional.ofNullable(stable.getStatus())
                 .map(status -> status.getUpdatedReplicas())
                 .orElse(0);
-        // Somebody wrote another template: then no pod counts as updated, and the owner's own rollout takes over.
+        // If another client changed the template, no pod counts as updated, and the Deployment's own rollout takes
+        // over.
         boolean others =
                 !TemplateHash.same(stable.getSpec().getTemplate(), view.terms().template());
         boolean whole = others || updated == view.stableSpec();
@@ -102,7 +106,10 @@ final class AdoptionDecision {
                         Duration.ZERO));
     }
 
-    /** Puts the parked ReplicaSets back into stable's history. Not earlier: the canary might have adopted them. */
+    /**
+     * Restores the parked ReplicaSets to the stable Deployment's history. If this were done earlier, the canary might
+     * adopt them.
+     */
     static Optional<RolloutAction> unpark(DeploymentView view) {
         return RolloutAction.Together.of(view.old().sets().stream()
                 .filter(Workloads::isParked)
@@ -110,7 +117,10 @@ final class AdoptionDecision {
                 .toList());
     }
 
-    /** Deletes an empty ReplicaSet with the same template, which stable created while somebody had resumed it. */
+    /**
+     * Deletes an empty duplicate ReplicaSet, which the stable Deployment creates if a user resumes it during the
+     * hand-over.
+     */
     private static Optional<RolloutAction> doubles(DeploymentView view) {
         return view.old().sets().stream()
                 .filter(set -> Workloads.replicas(set) == 0 && VersionPods.emptied(set))
@@ -122,8 +132,8 @@ final class AdoptionDecision {
     }
 
     /**
-     * Resumes the stable Deployment. The same write ends the release here if nothing else is left to do; the canary,
-     * which owns nothing any more, gets a moment to be gone.
+     * Resumes the stable Deployment. If nothing else is left to do, the same write ends the release in this cluster.
+     * First waits briefly for the deletion of the canary, which no longer owns anything.
      */
     static RolloutAction wake(DeploymentView view) {
         Duration left = GONE.minus(view.idle());

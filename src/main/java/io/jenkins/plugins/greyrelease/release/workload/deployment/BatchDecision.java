@@ -19,7 +19,7 @@ import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Scales the canary up in slices, and stable down by as many pods as the canary replaces. */
+/** Scales the canary up in steps, and scales the stable Deployment down by as many pods as the canary replaces. */
 final class BatchDecision {
     private BatchDecision() {}
 
@@ -61,16 +61,17 @@ final class BatchDecision {
     }
 
     /**
-     * Freezes the autoscaler for the whole release where stable is scaled down before the end: it would scale stable up
-     * again.
+     * Freezes the autoscaler for the whole release if the stable Deployment is scaled down before the end. Otherwise
+     * the autoscaler would scale it up again.
      */
     private static Optional<RolloutAction> frozen(DeploymentView view, boolean settle) {
         return view.terms().surge() ? Optional.empty() : AutoscalerDecision.freeze(view, settle);
     }
 
     /**
-     * Creates the canary, or stops because somebody deleted it. It has no pods at first: a create has no
-     * resourceVersion, so one of a process that died may still succeed when the release has been rolled back.
+     * Creates the canary, or stops if another client deleted it. The canary starts with no pods: a create request has
+     * no resourceVersion, so a late request from a dead process can still succeed after the release has been rolled
+     * back.
      */
     static RolloutAction begin(DeploymentView view, boolean first) {
         if (view.canary().isPresent()) {
@@ -100,10 +101,10 @@ final class BatchDecision {
     }
 
     /**
-     * The next action towards a canary of this size; empty when all its pods serve and stable is scaled down as far as
-     * allowed.
+     * The next action towards a canary of the given size. Returns empty once all canary pods are serving and the stable
+     * Deployment is scaled down as far as allowed.
      *
-     * @param batch the batch this belongs to; 0: none
+     * @param batch the current batch, or 0 if there is none
      */
     static Optional<RolloutAction> towards(DeploymentView view, int wanted, int batch) {
         Optional<RolloutAction> capacity = CapacityDecision.restore(view).or(() -> CanaryHealth.failing(view));
@@ -132,8 +133,8 @@ final class BatchDecision {
     }
 
     /**
-     * Waits until the deployment controller has seen a new canary: it writes to it at once, and an earlier write of
-     * ours would conflict.
+     * Waits until the deployment controller has observed a new canary. The controller updates the canary immediately,
+     * so an earlier write by the release would conflict.
      */
     private static Optional<RolloutAction> unseen(DeploymentView view) {
         boolean seen = view.canarySpec() > 0
@@ -192,8 +193,8 @@ final class BatchDecision {
     }
 
     /**
-     * Scales stable down, in one write for all canary pods that begin to serve at about the same time. The last write
-     * of a batch also sets the labels that say that it was reached.
+     * Scales the stable Deployment down, using one write for all canary pods that start serving at about the same time.
+     * The last write of a batch also sets the labels that mark the batch as reached.
      */
     private static Optional<RolloutAction> shrinkStable(DeploymentView view, int target, int rest, int batch) {
         int current = view.stableSpec();

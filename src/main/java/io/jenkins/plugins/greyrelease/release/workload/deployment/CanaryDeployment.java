@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Makes the canary: the stable Deployment's selector, pod labels and strategy, the new template, no pods yet. Its
- * metadata is an allow-list: labels and annotations by which other controllers recognise their objects are not copied.
+ * Builds the canary Deployment, with the stable Deployment's selector, pod labels and strategy, the new template, and
+ * zero replicas. Labels and annotations by which other controllers recognise their objects are not copied.
  */
 public final class CanaryDeployment {
     /** Keeps Argo CD from deleting an object that is not in its repository. */
@@ -32,13 +32,13 @@ public final class CanaryDeployment {
 
     private CanaryDeployment() {}
 
-    /** The canary as it is created, without replicas. */
+    /** Builds the initial canary, with zero replicas. */
     static Deployment build(DeploymentView view) {
         return build(view.stable(), view.old().sets(), view.terms(), view.desired());
     }
 
     /**
-     * The same for preflight, before the release has begun.
+     * Builds the canary without a view, for preflight.
      *
      * @param owned the stable Deployment's ReplicaSets
      */
@@ -56,7 +56,7 @@ public final class CanaryDeployment {
         Map<String, String> annotations =
                 allowed(stable.getMetadata().getAnnotations(), stable.getSpec().getSelector());
         annotations.put(SYNC_OPTIONS, "Prune=false");
-        // the deployment controller copies the annotation to the ReplicaSet, which outlives the canary
+        // The deployment controller copies the annotation to the ReplicaSet, which outlives the canary.
         LastApplied.note(terms.applied(), stable, Deployments.asRevisions(owned))
                 .ifPresent(note -> annotations.put(ReleaseLabels.APPLIED, note));
         return new DeploymentBuilder()
@@ -75,7 +75,7 @@ public final class CanaryDeployment {
                 .build();
     }
 
-    /** Labels or annotations without those that other controllers own; ours are left out too. */
+    /** Filters out the labels or annotations that belong to other controllers or to this tool. */
     static Map<String, String> allowed(Map<String, String> all, LabelSelector selector) {
         Map<String, String> kept = new TreeMap<>();
         if (all != null) {
@@ -95,7 +95,7 @@ public final class CanaryDeployment {
             return selected;
         }
         return !key.startsWith(ReleaseLabels.MANAGER + "/")
-                // where the app has moved is said of the stable Deployment alone
+                // Failover markers apply only to the stable Deployment.
                 && !key.contains("." + ReleaseLabels.MANAGER + "/")
                 && OWNED_PREFIXES.stream().noneMatch(key::startsWith)
                 && OWNED_PARTS.stream().noneMatch(key::contains);

@@ -14,20 +14,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Whether canary pods fail, and why, as the cluster says it. */
+/** Detects failing canary pods, and takes the reason from their status. */
 final class CanaryHealth {
-    /** Restarts that one pod may have while it starts, for example because a dependency is late. */
+    /**
+     * The number of restarts at which a crash loop counts as a failure. A starting pod may need a few restarts, for
+     * example because a dependency is late.
+     */
     private static final int PATIENCE = 3;
 
-    /** Oldest first. */
     private static final Comparator<Pod> BY_AGE = Comparator.comparing(PodState::created)
             .thenComparing(pod -> pod.getMetadata().getName());
 
     private CanaryHealth() {}
 
     /**
-     * Failures that are reported before the deadline: an invalid image name, a pod in a crash loop, and, once the batch
-     * was reached, a pod that restarted or turned unready.
+     * Detects failures that are reported before the deadline: an invalid image name, a crash loop, and, once the batch
+     * was reached, a pod that restarted or became unready.
      */
     static Optional<RolloutAction> failing(DeploymentView view) {
         Optional<String> hopeless = view.fresh().pods().stream()
@@ -40,7 +42,10 @@ final class CanaryHealth {
         return view.canary().flatMap(canary -> sinceReached(view));
     }
 
-    /** Failures of pods that served when the batch was reached. Younger pods may still restart while they start. */
+    /**
+     * Detects failures of the pods that were serving when the batch was reached. Newer pods may still restart during
+     * startup.
+     */
     private static Optional<RolloutAction> sinceReached(DeploymentView view) {
         List<Pod> settled = settled(view);
         int restarts = settled.stream().mapToInt(PodState::failures).sum();
@@ -56,7 +61,7 @@ final class CanaryHealth {
                 .flatMap(pod -> failed(view, named(pod) + because(pod) + " turned unready after it had served"));
     }
 
-    /** Restarts so far of the pods that served when the last batch was reached. */
+    /** The current restart count of the pods that were serving when the last batch was reached. */
     static int restarts(DeploymentView view) {
         return settled(view).stream().mapToInt(PodState::failures).sum();
     }
@@ -72,7 +77,7 @@ final class CanaryHealth {
         return PodTrouble.of(pod).map(trouble -> " (" + trouble + ")").orElse("");
     }
 
-    /** Failure because there was no progress until the deadline; empty before that. */
+    /** Returns a failure if the progress deadline has passed, and otherwise empty. */
     static Optional<RolloutAction> late(DeploymentView view, Object what) {
         if (view.untilDeadline().compareTo(java.time.Duration.ZERO) > 0) {
             return Optional.empty();
@@ -96,8 +101,8 @@ final class CanaryHealth {
     }
 
     /**
-     * Why a side does not have all its pods ready: a ReplicaSet that cannot create pods, or the first pod that is not
-     * ready.
+     * Explains why not all pods of a version are ready: a ReplicaSet cannot create pods, or else the problem of the
+     * first unready pod.
      */
     static Optional<String> reason(VersionPods side) {
         return Stream.concat(

@@ -4,21 +4,23 @@ import io.jenkins.plugins.greyrelease.release.action.RolloutAction;
 import io.jenkins.plugins.greyrelease.runtime.CountText;
 import java.util.Optional;
 
-/** Restores capacity. This comes before everything else. */
+/** Restores the app's capacity. This takes priority over all other actions. */
 final class CapacityDecision {
     private CapacityDecision() {}
 
     /**
-     * Scales stable up to the pods that the canary does not serve. Stable pods that are starting count as there.
+     * Scales the stable Deployment up to make up for unavailable canary pods. Stable pods that are still starting are
+     * counted.
      *
-     * <p>10 wanted, maxUnavailable 0, stable 6, canary 4 of which 3 serve: stable goes to 10 − 3 = 7.
+     * <p>Example: 10 desired, maxUnavailable 0, stable 6, canary 4 of which 3 are available. Stable is scaled to 10 − 3
+     * = 7.
      */
     static Optional<RolloutAction> restore(DeploymentView view) {
         int wanted = Math.min(view.desired(), view.floor() - view.fresh().available());
         return raise(view, wanted, "the canary serves only " + view.fresh().available());
     }
 
-    /** As {@link #restore}, and makes sure that both sides together have the desired number of pods. */
+    /** Like {@link #restore}, but also ensures that both Deployments together have the desired number of pods. */
     static Optional<RolloutAction> whole(DeploymentView view) {
         Optional<RolloutAction> restored = restore(view);
         return restored.isPresent()

@@ -34,13 +34,14 @@ final class CleanupDecision {
                         view.terms().version(view.step() == FinishStep.DONE))));
     }
 
-    /** What has to come before the labels are removed; empty if nothing is left to do. */
+    /** The next action that must precede the removal of the labels, or empty if there is none. */
     static Optional<RolloutAction> before(DeploymentView view) {
         return AutoscalerDecision.thaw(view).or(() -> canaryGone(view)).or(() -> kept(view));
     }
 
     private static Optional<RolloutAction> kept(DeploymentView view) {
-        // A hand-over cannot be rolled back half-way: it ends on the new version first and is rolled back after that.
+        // A hand-over cannot be rolled back halfway. It first completes on the new version and is rolled back
+        // afterwards.
         boolean returned = view.goingBack() || view.terms().revert();
         if (view.goal() instanceof RolloutGoal.Promote && view.goal().keepsLock() && !returned) {
             return Optional.of(new Wait("the next cluster to be locked", Duration.ZERO));
@@ -53,7 +54,7 @@ final class CleanupDecision {
                 : Optional.empty();
     }
 
-    /** A canary that is being deleted waits for the garbage collector to let its ReplicaSets go. */
+    /** Waits for the garbage collector to orphan the ReplicaSets of a canary that is being deleted. */
     private static Optional<RolloutAction> canaryGone(DeploymentView view) {
         if (view.canary().isEmpty() || view.canaryLives()) {
             return Optional.empty();
@@ -69,7 +70,7 @@ final class CleanupDecision {
                     "the garbage collector to let go of canary " + view.terms().canaryName(),
                     owns || refused ? Duration.ZERO : left));
         }
-        // It owns nothing any more, so nothing depends on the finalizer.
+        // The canary no longer owns anything, so the finalizer can be removed safely.
         Deployment free = new DeploymentBuilder(canary)
                 .editMetadata()
                 .withFinalizers(canary.getMetadata().getFinalizers().stream()

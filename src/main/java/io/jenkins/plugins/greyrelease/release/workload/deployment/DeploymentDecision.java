@@ -14,7 +14,9 @@ import io.jenkins.plugins.greyrelease.release.state.RolloutTerms;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.Optional;
 
-/** Releases a Deployment through a canary Deployment, whose ReplicaSet it adopts at the end. */
+/**
+ * Releases a Deployment through a canary Deployment. At the end, the stable Deployment adopts the canary's ReplicaSet.
+ */
 record DeploymentDecision(DeploymentView view) implements WorkloadDecision {
 
     @Override
@@ -29,7 +31,7 @@ record DeploymentDecision(DeploymentView view) implements WorkloadDecision {
         boolean isNew = LockDecision.hasWantedTemplate(view);
         boolean adopted = view.fresh().sets().stream().anyMatch(set -> Workloads.owns(view.stable(), set));
         boolean parked = view.old().sets().stream().anyMatch(Workloads::isParked);
-        // Only the release can finish a handover, whatever template was written when the lock was removed.
+        // Only the release can finish a hand-over, regardless of which template was written when the lock was removed.
         if (parked || (isNew || adopted) && (Workloads.paused(view.stable()) || AutoscalerDecision.frozen(view))) {
             return Optional.of(LockDecision.lock(view.edit(), view, ReleasePhase.PROMOTE, view.stableSpec())
                     .label(ReleaseLabels.STEP, FinishStep.HANDOVER.label())
@@ -52,7 +54,7 @@ record DeploymentDecision(DeploymentView view) implements WorkloadDecision {
         }
         int noted = Workloads.number(canary, ReleaseLabels.DESIRED, view.stableSpec());
         int desired = terms.surge() ? Math.max(noted, view.stableSpec()) : noted;
-        // If the canary's label says that the handover had started, it was the release that paused stable.
+        // If the canary is labelled as being in the hand-over, the release itself paused the stable Deployment.
         WorkloadEdit edit = Deployments.handingOver(canary)
                 ? DeploymentEdit.of(view.stable()).paused(false)
                 : view.edit();

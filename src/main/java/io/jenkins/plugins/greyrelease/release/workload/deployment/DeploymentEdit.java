@@ -13,7 +13,7 @@ import io.jenkins.plugins.greyrelease.release.state.TemplateHash;
 
 /** Builds a single write that changes a Deployment together with its labels. Does not modify the given Deployment. */
 final class DeploymentEdit extends WorkloadEdit {
-    /** Shares with the one that was seen all that is not changed, above all the pod template. */
+    /** A shallow copy. Unchanged fields, notably the pod template, are shared with the original Deployment. */
     private final DeploymentSpec spec;
 
     private DeploymentEdit(Deployment deployment) {
@@ -21,7 +21,6 @@ final class DeploymentEdit extends WorkloadEdit {
         spec = ObjectShape.copy(deployment.getSpec());
     }
 
-    /** Starts from the Deployment as it was read. */
     static DeploymentEdit of(Deployment deployment) {
         return new DeploymentEdit(deployment);
     }
@@ -60,7 +59,7 @@ final class DeploymentEdit extends WorkloadEdit {
         return this;
     }
 
-    /** Sets the pod template; {@code generation} is the Deployment's before this write. */
+    /** Sets the pod template. {@code generation} is the Deployment's generation before this write. */
     DeploymentEdit template(PodTemplateSpec template, Long generation) {
         spec.setTemplate(template);
         label(ReleaseLabels.TEMPLATE, TemplateHash.of(template));

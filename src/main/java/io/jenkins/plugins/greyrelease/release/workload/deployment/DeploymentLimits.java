@@ -11,13 +11,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Completes the limits of a release from the Deployment's own strategy. */
+/** Derives the limits that a release does not specify from the Deployment's strategy. */
 final class DeploymentLimits {
     private static final String DEFAULT = "25%";
 
     private DeploymentLimits() {}
 
-    /** The arguments' numbers, completed from the Deployment and its autoscaler. */
+    /** Combines the release's arguments with defaults from the Deployment and its autoscaler. */
     static Limits of(ReleaseSpec spec, Deployment stable, Autoscalers autoscaler) {
         int desired =
                 stable.getSpec().getReplicas() == null ? 1 : stable.getSpec().getReplicas();
@@ -32,12 +32,12 @@ final class DeploymentLimits {
     }
 
     /**
-     * What is agreed for an app: what was asked for, else the Deployment's own maxSurge and no pod missing. Its own
-     * maxUnavailable holds only where its own maxSurge is 0: everywhere else it is mostly the 25 % that the API server
-     * fills in, nobody's wish.
+     * Returns the requested limits, which default to the Deployment's maxSurge and a maxUnavailable of 0. The
+     * Deployment's maxUnavailable applies only if its maxSurge is 0, because otherwise it is usually just the API
+     * server's default of 25 %.
      *
-     * <p>Example: 4 pods, own maxSurge 0 and maxUnavailable 25 %: the release takes one pod away before it starts
-     * another. Of 3 pods 25 % is none; one may be missing then, as in a rolling update.
+     * <p>Example: with 4 pods, maxSurge 0 and maxUnavailable 25 %, the release removes one pod before it starts
+     * another. With 3 pods, 25 % rounds down to 0, so one pod may be unavailable, as in a rolling update.
      */
     static SurgeLimits surgeLimits(ReleaseSpec spec, Deployment stable) {
         String surge = spec.limits().maxSurge().orElseGet(() -> own(stable, RollingUpdateDeployment::getMaxSurge));
@@ -49,7 +49,7 @@ final class DeploymentLimits {
         return own.unavailable(replicas == null ? 1 : replicas) > 0 ? own : new SurgeLimits(surge, "1");
     }
 
-    /** Whether the Deployment's own maxUnavailable is agreed, since it allows no pod above its number. */
+    /** Whether the Deployment's maxUnavailable applies, because its maxSurge is 0 and the release overrides neither. */
     static boolean ownHolds(ReleaseSpec spec, Deployment stable) {
         return spec.limits().maxSurge().isEmpty()
                 && spec.limits().maxUnavailable().isEmpty()

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Releases Deployments. */
+/** The {@link WorkloadStrategy} for Deployments. */
 public final class DeploymentStrategy implements WorkloadStrategy {
 
     @Override

@@ -20,12 +20,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A snapshot, interpreted as a release: the two sides with their pods counted, and the labels. Needs an existing stable
- * Deployment.
+ * Interprets a snapshot as the state of a release: the pod counts of both versions, and the labels. Requires an
+ * existing stable Deployment.
  *
  * @param stable the app's own Deployment
- * @param old its side: ReplicaSets it owns or that are parked
- * @param fresh the canary's side: ReplicaSets the canary owns, or owned before they were handed over
+ * @param old the ReplicaSets and pods of the stable Deployment, including parked ReplicaSets
+ * @param fresh the ReplicaSets and pods that the canary owns, or owned before the hand-over
  */
 public record DeploymentView(
         AppSnapshot seen,
@@ -36,10 +36,10 @@ public record DeploymentView(
         VersionPods old,
         VersionPods fresh)
         implements RolloutView {
-    /** How long to wait for further pods to serve, so that one write covers them all. */
+    /** How long to wait for more pods to become available, so that one write covers them all. */
     private static final Duration GATHER = Duration.ofSeconds(10);
 
-    /** Assigns ReplicaSets and pods to the two sides. */
+    /** Assigns ReplicaSets and pods to the old and the new version. */
     public static DeploymentView of(AppSnapshot seen, RolloutGoal goal, RolloutTerms terms) {
         Deployment stable = (Deployment) seen.stable().orElseThrow();
         Optional<Deployment> canary = seen.canary().map(Deployment.class::cast);
@@ -64,9 +64,9 @@ public record DeploymentView(
         if (canary.isPresent() && Workloads.owns(canary.get(), set)) {
             return true;
         }
-        // Deployments name their ReplicaSets after themselves; a hash has no dash. Tells the canary's ReplicaSet
-        // from others after it has lost its owner or got the stable one. The template tells it from the one that the
-        // same release handed over before it was reverted.
+        // A ReplicaSet is named <deployment>-<hash>, and a hash has no dash. The name therefore identifies the canary's
+        // ReplicaSet even after it was orphaned or adopted. The template distinguishes it from a ReplicaSet that the
+        // same release handed over before a revert.
         String name = set.getMetadata().getName();
         String prefix = terms.canaryName() + "-";
         return name.startsWith(prefix)
@@ -121,14 +121,14 @@ public record DeploymentView(
                 : new RequestedPods(stableSpec(), Workloads.replicas(written));
     }
 
-    /** Whether we have written the new template to the stable Deployment. */
+    /** Whether the release has written the new template to the stable Deployment. */
     boolean dressed() {
         return TemplateHash.is(stableLabel(ReleaseLabels.TEMPLATE), terms.template());
     }
 
     /**
-     * Whether {@code spec.replicas} of stable alone says how many pods the app wants: in surge, until stable is scaled
-     * down.
+     * Whether the stable Deployment's {@code spec.replicas} is the app's desired count. This holds in surge mode until
+     * the stable Deployment is scaled down.
      */
     boolean stableIsDesired() {
         return Workloads.stableIsDesired(stable, terms);
@@ -139,54 +139,55 @@ public record DeploymentView(
         return stableIsDesired() ? stableSpec() : Workloads.desired(stable, canary());
     }
 
-    /** Available pods that capacity needs. */
+    /** The minimum number of available pods. */
     int floor() {
         return Math.max(0, desired() - maxUnavailable());
     }
 
     /**
-     * Available pods that must stay when one side is scaled down: those that capacity needs, and those that a drain
-     * will evict.
+     * The number of available pods that must remain after a scale-down: the minimum, plus the pods that a drain will
+     * evict.
      */
     int keeps() {
         return floor() + claimed();
     }
 
-    /** Pods above the desired number at most. */
+    /** The maximum number of pods above the desired count. */
     int maxSurge() {
         return terms.surgeLimits().surge(desired());
     }
 
-    /** Pods below the desired number at most. */
+    /** The maximum number of pods below the desired count. */
     int maxUnavailable() {
         return terms.surgeLimits().unavailable(desired());
     }
 
-    /** Pods that both sides may have together. */
+    /** The maximum number of pods in both versions together. */
     int ceiling() {
         return desired() + maxSurge();
     }
 
     /**
-     * Stable's available pods that are certain to remain when its present {@code spec.replicas} has been carried out.
+     * The number of available stable pods that are guaranteed to remain once the current {@code spec.replicas} takes
+     * effect.
      */
     int oldCertain() {
         return ScaleSteps.certain(old.available(), old.active(), stableSpec());
     }
 
     /**
-     * The canary's available pods that are certain to remain when its present {@code spec.replicas} has been carried
-     * out.
+     * The number of available canary pods that are guaranteed to remain once the current {@code spec.replicas} takes
+     * effect.
      */
     int freshCertain() {
         return ScaleSteps.certain(fresh.available(), fresh.active(), canarySpec());
     }
 
     /**
-     * Time left to wait for further pods to serve; zero or less if it has passed.
+     * The time left to wait for more pods to become available, or zero or less if it has elapsed.
      *
-     * <p>Pods are available {@code minReady} after the last progress, which is that one more was ready: with 30 s of
-     * it, 31 s after one was ready those of the next 9 s are waited for.
+     * <p>A pod becomes available {@code minReady} after it became ready, which was the last progress. Example: with a
+     * {@code minReady} of 30 s, 31 s after a pod became ready, the release waits 9 s more for other pods.
      */
     Duration untilGathered() {
         Duration gathered = terms.minReady().plus(GATHER).minus(idle());

@@ -12,17 +12,17 @@ import java.util.List;
 
 /** Reads the fields and labels that only Deployments and their ReplicaSets have. */
 public final class Deployments {
-    /** The deployment controller's annotation. */
+    /** The annotation in which the deployment controller stores the revision number. */
     public static final String REVISION = "deployment.kubernetes.io/revision";
 
     private Deployments() {}
 
-    /** Whether the release has paused this canary for the handover. */
+    /** Whether the release has paused this canary for the hand-over. */
     static boolean handingOver(Deployment canary) {
         return FinishStep.HANDOVER.label().equals(Workloads.label(canary, ReleaseLabels.STEP));
     }
 
-    /** Whether the deployment controller has seen the latest spec. */
+    /** Whether the deployment controller has observed the latest spec. */
     public static boolean observed(Deployment deployment) {
         Long seen =
                 deployment.getStatus() == null ? null : deployment.getStatus().getObservedGeneration();
@@ -35,7 +35,7 @@ public final class Deployments {
         try {
             return Workloads.annotation(set, REVISION).map(Long::parseLong).orElse(0L);
         } catch (NumberFormatException e) {
-            // As Kubernetes' own function Revision: a value that is not a number counts as 0.
+            // As in Kubernetes' Revision function, a non-numeric value counts as 0.
             return 0;
         }
     }

@@ -20,9 +20,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends the writes that are special to releases as server-side dry runs: creating the canary, and parking a ReplicaSet
- * for the hand-over. A policy of the cluster may refuse or change them, and that must be known before the app is
- * locked.
+ * Sends the release-specific writes as server-side dry runs: creating the canary, and parking a ReplicaSet for the
+ * hand-over. An admission policy may reject or mutate them, which must be detected before the app is locked.
  */
 final class DryRunWrites {
     private final Cluster cluster;
@@ -32,9 +31,9 @@ final class DryRunWrites {
     }
 
     /**
-     * Each problem in a sentence. Fails with a {@link KubeException} if the cluster does not answer.
+     * Returns a message for each problem. Fails with a {@link KubeException} if the cluster is unreachable.
      *
-     * @param terms of the release to be
+     * @param terms the terms of the planned release
      * @param owned the stable Deployment's ReplicaSets
      */
     CompletableFuture<List<String>> problems(
@@ -56,7 +55,7 @@ final class DryRunWrites {
     }
 
     private CompletableFuture<List<String>> park(Deployment stable, ReplicaSet set) {
-        // no resourceVersion, so that the dry run does not conflict with the frequent changes of the status
+        // Omit the resourceVersion, so that the dry run does not conflict with frequent status updates.
         ReplicaSet any = new ReplicaSetBuilder(set)
                 .editMetadata()
                 .withResourceVersion(null)

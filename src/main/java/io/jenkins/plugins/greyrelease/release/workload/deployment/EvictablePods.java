@@ -13,25 +13,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How many pods of an app may be evicted now, counted as a release counts them: pods that are certain to be available
- * on both sides, less those that must stay.
+ * The number of an app's pods that may be evicted now. It is calculated as in a release: the pods of both versions that
+ * are guaranteed to be available, minus those that must remain.
  *
- * @param pods how many may go, 0 or more
- * @param release the release under way; empty if there is none
- * @param certain available pods that remain when the present {@code spec.replicas} have been carried out
- * @param floor available pods that must stay
- * @param moving whether the release is in its hand-over: no pod may be evicted until that has ended, which it does by
- *     itself
+ * @param pods the number of evictable pods, 0 or more
+ * @param release the release in progress, or an empty string if there is none
+ * @param certain the available pods that remain once the current {@code spec.replicas} take effect
+ * @param floor the minimum number of available pods
+ * @param moving whether the release is in its hand-over. No pod may be evicted until the hand-over ends, which needs no
+ *     user action
  */
 public record EvictablePods(int pods, String release, int certain, int floor, boolean moving) {
 
     /**
-     * The app's Deployments and what belongs to them.
+     * The app's Deployments and their dependent objects.
      *
-     * @param canary of the release under way
-     * @param replicaSets those that one of the two owns, at least
-     * @param pods those that the selector matches, at least
-     * @param serving names of pods that endpoints report ready; empty where no Service selects them
+     * @param canary the canary of the release in progress
+     * @param replicaSets at least the ReplicaSets that either Deployment owns
+     * @param pods at least the pods that match the selector
+     * @param serving the names of the pods that are ready endpoints, or empty if no Service selects the pods
      */
     public record Sides(
             Deployment stable,
@@ -41,11 +41,11 @@ public record EvictablePods(int pods, String release, int certain, int floor, bo
             Optional<Set<String>> serving) {}
 
     /**
-     * Counts. 10 wanted, 50 % may go at other times; a release with maxUnavailable 1 is under way, stable 9 and canary
-     * 1 available: 9 + 1 − (10 − 1) = 1 may go.
+     * Example: 10 pods are desired, and normally 50 % may be evicted. During a release with maxUnavailable 1, with 9
+     * stable pods and 1 canary pod available, 9 + 1 − (10 − 1) = 1 pod may be evicted.
      *
-     * @param atOnce how many may be missing if no release is under way, or if the release allows fewer
-     * @param own whose reservation not to count: the caller's own
+     * @param atOnce the maximum number of unavailable pods; a release in progress can lower it
+     * @param own the caller's ID, whose reservation is not counted
      */
     public static EvictablePods of(Sides sides, int atOnce, String own) {
         Deployment stable = sides.stable();

@@ -21,9 +21,9 @@ public final class EvictablePodsReader {
     private EvictablePodsReader() {}
 
     /**
-     * One app's Deployments with what belongs to them.
+     * Reads one app's Deployments and their dependent objects.
      *
-     * @return empty if the Deployment is not there; fails with a
+     * @return empty if the Deployment does not exist. The future may fail with a
      *     {@link io.jenkins.plugins.greyrelease.kube.KubeException}
      */
     public static CompletableFuture<Optional<EvictablePods.Sides>> of(Cluster cluster, String namespace, String app) {
@@ -59,7 +59,7 @@ public final class EvictablePodsReader {
         });
     }
 
-    /** The name of the canary that a release under way has beside this Deployment, if there is a release. */
+    /** The name of this Deployment's canary, or empty if no release is in progress. */
     public static Optional<String> canaryName(Deployment stable) {
         String release = Workloads.label(stable, ReleaseLabels.RELEASE);
         return release.isEmpty()

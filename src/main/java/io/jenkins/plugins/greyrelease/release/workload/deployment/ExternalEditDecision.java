@@ -12,25 +12,25 @@ import io.jenkins.plugins.greyrelease.runtime.CountText;
 import java.util.Optional;
 
 /**
- * Handles what others wrote while the release was under way: it accepts a new number of replicas; for other changes it
- * stops until a person decides.
+ * Handles changes that other clients make during a release. A new replica count is accepted. Any other change stops the
+ * release until a user decides.
  */
 final class ExternalEditDecision {
     private ExternalEditDecision() {}
 
-    /** The answer to somebody else's writes outside the hand-over; empty if there are none. */
+    /** The reaction to external changes outside the hand-over, or empty if there are none. */
     static Optional<RolloutAction> next(DeploymentView view) {
         Optional<RolloutAction> scaled = absorbScale(view);
         if (scaled.isPresent() || view.goal() instanceof RolloutGoal.Back || view.goingBack()) {
-            // A rollback ends on whatever template the owner wants now; it does not overwrite the edit.
+            // A rollback keeps the Deployment's current template and does not overwrite the edit.
             return scaled;
         }
         Optional<Stop> stop = stableEdited(view).or(() -> view.canary().flatMap(canary -> canaryEdited(view, canary)));
-        // Capacity first: whatever was edited, the app gets its pods.
+        // Restore capacity before stopping, regardless of what was edited.
         return stop.flatMap(found -> CapacityDecision.whole(view).or(() -> Optional.of(found)));
     }
 
-    /** Somebody changed stable's {@code replicas}: that number is the new desired one. */
+    /** Accepts an external change to the stable Deployment's {@code replicas} as the new desired count. */
     static Optional<RolloutAction> absorbScale(DeploymentView view) {
         if (!view.stableIsDesired() && Workloads.number(view.stable(), ReleaseLabels.DESIRED, -1) < 0) {
             return Optional.of(DeploymentEdit.of(view.stable())
@@ -51,14 +51,14 @@ final class ExternalEditDecision {
                         + ")"));
     }
 
-    /** Whether somebody changed the stable Deployment's template. */
+    /** Whether another client changed the stable Deployment's template. */
     static boolean templateEdited(DeploymentView view) {
         return !TemplateHash.is(
                 view.stableLabel(ReleaseLabels.TEMPLATE),
                 view.stable().getSpec().getTemplate());
     }
 
-    /** The stop for a changed template. */
+    /** The action that stops the release because the template was changed. */
     static Stop edited(DeploymentView view) {
         return new Stop(
                 "edited",
@@ -82,7 +82,7 @@ final class ExternalEditDecision {
         return Optional.empty();
     }
 
-    /** What is wrong with the canary Deployment. */
+    /** Returns a stop action if another client changed the canary Deployment. */
     static Optional<Stop> canaryEdited(DeploymentView view, Deployment canary) {
         String name = "canary deployment/" + view.terms().canaryName();
         if (!view.terms().release().equals(Workloads.label(canary, ReleaseLabels.RELEASE))

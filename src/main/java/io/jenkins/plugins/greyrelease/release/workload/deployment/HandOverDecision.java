@@ -21,22 +21,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The first half of the hand-over, up to the canary's deletion: the canary's ReplicaSet, with its pods, goes to the
- * stable Deployment. Every step is decided from the cluster's state alone, so the next process can continue wherever
- * one has died.
+ * The first half of the hand-over, up to the canary's deletion. The hand-over moves the canary's ReplicaSet and its
+ * pods to the stable Deployment. Every step is decided from the cluster's state alone, so another process can resume
+ * after a crash at any point.
  *
- * <p>It depends on how the deployment controller treats a paused Deployment (sync.go: {@code sync}, {@code scale};
- * deployment_util.go: {@code FindActiveOrLatest}): it creates no ReplicaSet, and scales the only active one to
- * {@code spec.replicas}. So stable must own no ReplicaSet while its {@code replicas} is written. And the controller
- * must have seen that number before the template is written: a cache that is one write behind then still has the right
- * number of pods.
+ * <p>The procedure relies on how the deployment controller treats a paused Deployment (sync.go: {@code sync},
+ * {@code scale}; deployment_util.go: {@code FindActiveOrLatest}): it creates no ReplicaSet, and scales the only active
+ * one to {@code spec.replicas}. The stable Deployment must therefore own no ReplicaSet while its {@code replicas} is
+ * written. The controller must also observe that count before the template is written, so that a cache that is one
+ * write behind still has the right replica count.
  */
 final class HandOverDecision {
     private HandOverDecision() {}
 
     /**
-     * The next action. A hand-over that has begun is finished whatever the goal is, unless an edit by somebody else
-     * or a canary without enough pods prevents it.
+     * Returns the next action. Once started, a hand-over is completed regardless of the goal, unless an external edit
+     * or a shortage of canary pods prevents it.
      */
     static RolloutAction next(DeploymentView view) {
         if (!view.canaryLives()) {
@@ -54,7 +54,7 @@ final class HandOverDecision {
                 .orElseGet(() -> release(view, canary));
     }
 
-    /** Handles a changed template: admission changed the one that we wrote, or somebody wrote another one. */
+    /** Handles a template that was changed, either by admission during the release's write or by another client. */
     private static Optional<RolloutAction> edited(DeploymentView view) {
         if (!ExternalEditDecision.templateEdited(view)) {
             return Optional.empty();
@@ -74,7 +74,10 @@ final class HandOverDecision {
                         : ExternalEditDecision.edited(view));
     }
 
-    /** Gives up the hand-over in a rollback: stable creates the pods of its template, and the canary is removed. */
+    /**
+     * Abandons the hand-over during a rollback. The stable Deployment creates pods from its template, and the canary is
+     * removed.
+     */
     private static RolloutAction abandon(DeploymentView view, String because) {
         return DeploymentEdit.of(view.stable())
                 .label(ReleaseLabels.STEP, "")
@@ -86,8 +89,8 @@ final class HandOverDecision {
     }
 
     /**
-     * Waits for pods of the canary, which may never come: the app was scaled up, or pods were lost. So the deadline of
-     * a batch holds, and a rollback need not wait while stable has the old template.
+     * Waits for canary pods after the app was scaled up or pods were lost. The pods may never become ready, so the
+     * progress deadline applies, and a rollback does not wait while the stable Deployment has the old template.
      */
     private static RolloutAction untilServing(DeploymentView view, String how) {
         String serving = view.fresh().available() + " of " + view.desired();
@@ -101,7 +104,7 @@ final class HandOverDecision {
                 : new Wait(what, Duration.ZERO);
     }
 
-    /** Handles a stable Deployment that somebody has resumed or scaled, so that it creates pods. */
+    /** Handles a stable Deployment that creates pods because another client has resumed or scaled it. */
     private static Optional<RolloutAction> disturbed(DeploymentView view) {
         boolean awake = !Workloads.paused(view.stable());
         boolean makesPods = view.old().spec() > 0 || view.old().active() > 0;
@@ -122,7 +125,10 @@ final class HandOverDecision {
                 : Optional.empty();
     }
 
-    /** Somebody scaled stable up, and those pods may be needed by now: scales the canary up before they go. */
+    /**
+     * If another client scaled the stable Deployment up, its pods may be needed. Scales the canary up before they are
+     * removed.
+     */
     private static Optional<RolloutAction> relief(DeploymentView view) {
         boolean needed = ScaleSteps.down(view.stableSpec(), 0, view.freshCertain(), view.keeps()) < view.stableSpec();
         if (!needed || !view.canaryLives() || view.old().available() == 0) {
@@ -144,7 +150,9 @@ final class HandOverDecision {
                         + view.desired() + ": so many are wanted by now");
     }
 
-    /** Returns to the state before the number was written, with the old template if it is still known. */
+    /**
+     * Restores the state from before the replica count was written, including the old template if it is still known.
+     */
     private static RolloutAction undo(DeploymentView view, FinishStep step, String because) {
         DeploymentEdit edit = DeploymentEdit.of(view.stable())
                 .label(ReleaseLabels.STEP, step.label())
@@ -164,10 +172,10 @@ final class HandOverDecision {
                 .findFirst();
     }
 
-    /** Pauses the canary and scales it to the present desired number. */
+    /** Pauses the canary and scales it to the current desired count. */
     private static Optional<RolloutAction> prepare(DeploymentView view, Deployment canary) {
         if (handed(view).isEmpty()) {
-            // A paused Deployment creates no ReplicaSet: somebody deleted it.
+            // The ReplicaSet was deleted, and a paused Deployment would not recreate it.
             return Optional.of(
                     Workloads.paused(canary)
                             ? DeploymentEdit.of(canary)
@@ -188,7 +196,7 @@ final class HandOverDecision {
         return Optional.empty();
     }
 
-    /** Waits until the deployment controller has seen both pauses and the canary has the desired pods. */
+    /** Waits until the deployment controller has observed both pauses and the canary has the desired pods. */
     private static Optional<RolloutAction> ready(DeploymentView view, Deployment canary) {
         if (!Deployments.observed(view.stable()) || !Deployments.observed(canary)) {
             return Optional.of(new Wait("the deployment controller to see what was written", Duration.ZERO));
@@ -217,7 +225,7 @@ final class HandOverDecision {
                 .map(set -> ReplicaSetWrites.stamp(set, newest + 1));
     }
 
-    /** The canary's ReplicaSet of the new template. */
+    /** The canary's ReplicaSet for the new template. */
     static Optional<ReplicaSet> handed(DeploymentView view) {
         return view.fresh().sets().stream()
                 .filter(rs -> rs.getMetadata().getDeletionTimestamp() == null)
@@ -226,7 +234,10 @@ final class HandOverDecision {
                 .findFirst();
     }
 
-    /** Parks the ReplicaSets of the stable Deployment, until it owns none; the canary's becomes the newest revision. */
+    /**
+     * Parks the stable Deployment's ReplicaSets until it owns none, and makes the canary's ReplicaSet the newest
+     * revision.
+     */
     private static Optional<RolloutAction> park(DeploymentView view) {
         List<ReplicaSet> owned = view.old().sets().stream()
                 .filter(rs -> Workloads.owns(view.stable(), rs))
@@ -244,7 +255,7 @@ final class HandOverDecision {
                         set, "it equals the new template; the canary's takes its place in history"));
             } else if (hasTwin(parked, set)) {
                 writes.add(ReplicaSetWrites.delete(set, "it is an empty double of a parked one"));
-            } else if (!hasTwin(parking, set)) { // else its twin has to be parked first
+            } else if (!hasTwin(parking, set)) { // a duplicate waits for the next pass
                 writes.add(ReplicaSetWrites.park(set, view.stable().getSpec().getSelector()));
                 parking.add(set);
             }
@@ -254,14 +265,14 @@ final class HandOverDecision {
                 .map(set -> new Wait("the deployment controller to let go of " + Workloads.named(set), Duration.ZERO)));
     }
 
-    /** Whether one of the others has the same template. */
+    /** Whether any of the other ReplicaSets has the same template. */
     static boolean hasTwin(List<ReplicaSet> others, ReplicaSet set) {
         return others.stream()
                 .anyMatch(other -> TemplateHash.same(
                         other.getSpec().getTemplate(), set.getSpec().getTemplate()));
     }
 
-    /** Writes the number of replicas, then the template. The controller must have seen each write before the next. */
+    /** Writes the replica count, then the template. The controller must observe each write before the next. */
     private static Optional<RolloutAction> dress(DeploymentView view) {
         if (view.stableSpec() != view.desired()) {
             return Optional.of(DeploymentEdit.of(view.stable())
@@ -286,8 +297,8 @@ final class HandOverDecision {
     }
 
     /**
-     * Deletes the canary and orphans its ReplicaSet. Never with Background: that would delete the ReplicaSet and every
-     * pod.
+     * Deletes the canary and orphans its ReplicaSet. Background propagation would delete the ReplicaSet and all its
+     * pods.
      */
     private static RolloutAction release(DeploymentView view, Deployment canary) {
         DeleteOptions exactly = DeleteOptions.of(

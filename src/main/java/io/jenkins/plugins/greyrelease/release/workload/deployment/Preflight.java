@@ -38,9 +38,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks whether a release may begin in one cluster, and asks the cluster's registry for the image. Reads and dry runs
- * only: nothing is changed. All problems are reported together, except where one hides another: missing rights come
- * first, since nothing can be read without them.
+ * Checks whether a release may start in one cluster, including whether the cluster's registry has the image. Uses only
+ * reads and dry runs. All problems are reported together, except where one hides another: missing permissions come
+ * first, because nothing can be read without them.
  */
 public final class Preflight {
     private final Cluster cluster;
@@ -52,10 +52,10 @@ public final class Preflight {
     private final Optional<String> unknown;
 
     /**
-     * @param asked the release as it is in every cluster
-     * @param release id that a new release would have
-     * @param supply where images come from
-     * @param traffic in which kinds of objects requests can be divided
+     * @param asked the fleet-wide release specification
+     * @param release the ID that a new release would have
+     * @param supply the image sources
+     * @param traffic the kinds of objects in which traffic can be split
      */
     public Preflight(
             FleetMember member, ReleaseSpec asked, String release, ImageSources supply, TrafficBackends traffic) {
@@ -68,7 +68,7 @@ public final class Preflight {
         this.unknown = supply.unknown(member.spec(), asked);
     }
 
-    /** Never fails. */
+    /** Runs the checks. API errors are returned as results, not as a failed future. */
     public CompletableFuture<PreflightResult> check() {
         if (unknown.isPresent()) {
             return CompletableFuture.completedFuture(new PreflightResult.NoAnswer(
@@ -122,7 +122,8 @@ public final class Preflight {
         if (spec.change().config().isPresent()) {
             rights.addAll(Role.CONFIG.rights());
         }
-        // at the same time: rights are missing once, and then it does not matter what else went wrong
+        // Read concurrently with the permission check. Permissions are rarely missing, and if they are, read errors are
+        // irrelevant.
         CompletableFuture<PreflightObjects> read = reader.read(stable);
         return RightsReview.missing(cluster, rights, spec.namespace())
                 .thenCompose(missing -> missing.isEmpty()
@@ -178,14 +179,14 @@ public final class Preflight {
                 });
     }
 
-    /** Images in the app's history here: nodes may still have them. */
+    /** The images in the app's history in this cluster, which nodes may still have cached. */
     private static Set<String> earlier(PreflightObjects facts) {
         return facts.owned().stream()
                 .flatMap(each -> PodImages.of(each.getSpec().getTemplate()).stream())
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The template as webhooks and defaults leave it: on the stable Deployment first, then on a canary. */
+    /** Dry-runs the template through webhooks and defaulting, first on the stable Deployment and then on a canary. */
     private CompletableFuture<PreflightResult> admitted(PreflightResult.Ready asked, PreflightObjects facts) {
         Deployment stable = facts.stable();
         return cluster.update(

@@ -14,7 +14,7 @@ import io.jenkins.plugins.greyrelease.release.state.WorkloadRevision;
 import io.jenkins.plugins.greyrelease.release.state.Workloads;
 import java.util.List;
 
-/** What preflight read in one cluster, all of it live. Objects are those of the app's namespace. */
+/** The objects that preflight read from the app's namespace in one cluster, without a cache. */
 record PreflightObjects(
         Deployment stable,
         List<Deployment> deployments,
@@ -39,7 +39,7 @@ record PreflightObjects(
         return Deployments.asRevisions(owned());
     }
 
-    /** Those ReplicaSets that a Deployment controls. */
+    /** The ReplicaSets that the given Deployment controls. */
     static List<ReplicaSet> owned(Deployment owner, List<ReplicaSet> replicaSets) {
         return replicaSets.stream().filter(set -> Workloads.owns(owner, set)).toList();
     }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads {@link PreflightObjects}: about a dozen lists, all at the same time. */
+/** Reads {@link PreflightObjects} with about a dozen concurrent list requests. */
 final class PreflightReader {
     private final Cluster cluster;
     private final String namespace;
@@ -29,7 +29,7 @@ final class PreflightReader {
         this.namespace = namespace;
     }
 
-    /** Fails with the first {@link KubeException}; kinds that the cluster does not serve count as absent. */
+    /** Fails with the first {@link KubeException}. Kinds that the cluster does not serve give empty lists. */
     public CompletableFuture<PreflightObjects> read(Deployment stable) {
         var deployments = list(Kind.DEPLOYMENT);
         var replicaSets = list(Kind.REPLICA_SET);
@@ -72,7 +72,7 @@ final class PreflightReader {
                         claims.join()));
     }
 
-    /** Whether an object of this kind and name is there. */
+    /** Reads an object, or returns empty if it does not exist. */
     public <T extends HasMetadata> CompletableFuture<Optional<T>> find(Kind<T> kind, String name) {
         return KubeCalls.find(cluster, kind, namespace, name);
     }
@@ -82,7 +82,8 @@ final class PreflightReader {
     }
 
     /**
-     * LimitRanges; none without the right to read them. Their defaults only improve the estimate of what pods need.
+     * Lists LimitRanges, or returns none if that is forbidden. Their defaults only improve the estimate of the pods'
+     * resource needs.
      */
     private CompletableFuture<List<LimitRange>> limitRanges() {
         return cluster.list(Kind.LIMIT_RANGE, namespace, Selector.EVERYTHING)

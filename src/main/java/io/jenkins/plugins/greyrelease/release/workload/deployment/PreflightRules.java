@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The rules by which a release refuses to begin, each with its reason. Pure. */
+/** The rules that can prevent a release from starting, each with its error message. Pure. */
 final class PreflightRules {
-    /** What Kubernetes sets where {@code spec.progressDeadlineSeconds} is not said. */
+    /** The Kubernetes default for {@code spec.progressDeadlineSeconds}. */
     private static final int USUAL_DEADLINE = 600;
 
     private PreflightRules() {}
@@ -80,8 +80,8 @@ final class PreflightRules {
     }
 
     /**
-     * The progress deadlines of the Deployment and of the release must be longer than {@code minReadySeconds}:
-     * otherwise pods would be late before they can count as available.
+     * The progress deadlines of the Deployment and of the release must exceed {@code minReadySeconds}. Otherwise they
+     * would expire before any pod could become available.
      */
     private static void deadlines(Deployment stable, ReleaseSpec spec, Duration minReady, Problems problems) {
         Integer given = stable.getSpec().getProgressDeadlineSeconds();
@@ -139,7 +139,7 @@ final class PreflightRules {
         }
     }
 
-    /** What to do about a Deployment that selects the app's pods. */
+    /** Suggests a fix for another Deployment that selects the app's pods. */
     private static String apart(Deployment other) {
         String release = Workloads.label(other, ReleaseLabels.RELEASE);
         String left = "it is the canary of release " + release + ", left behind without its lock";

@@ -13,8 +13,8 @@ import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.util.Optional;
 
 /**
- * Prepares the hand-over: scales the canary to all pods and stable to zero, and waits until stable's last pods are
- * gone. The release can still roll back.
+ * Prepares the hand-over: scales the canary to the full replica count and the stable Deployment to zero, and waits
+ * until the last stable pods are gone. The release can still roll back at this stage.
  */
 final class PromotionDecision {
     private PromotionDecision() {}
@@ -22,7 +22,7 @@ final class PromotionDecision {
     /** The next action in a cluster whose batches have all passed. */
     static RolloutAction next(DeploymentView view) {
         if (!view.canaryLives()) {
-            // There is no canary to promote: somebody deleted it, or there was no batch yet and it may still be
+            // There is no canary to promote. Either it was deleted, or no batch has run yet and it may still be
             // created.
             return BatchDecision.begin(view, !view.phaseIs(ReleasePhase.PROMOTE));
         }
@@ -40,7 +40,7 @@ final class PromotionDecision {
                         .write("promote canary " + view.terms().canaryName());
     }
 
-    /** Scales the canary down if it has more pods than the app wants by now. */
+    /** Scales the canary down if it exceeds the app's current desired count. */
     private static Optional<RolloutAction> trim(DeploymentView view) {
         Deployment canary = view.canary().orElseThrow();
         return view.canarySpec() > view.desired()
@@ -82,8 +82,9 @@ final class PromotionDecision {
         }
         Deployment canary = view.canary().orElseThrow();
         if (!Deployments.handingOver(canary)) {
-            // This comes first, and the label is on the canary: somebody who removes stable's labels will not know of
-            // it. It also says that all batches have passed, if stable does not say so yet.
+            // Label the canary first, because a client that removes the stable Deployment's labels will not touch this
+            // one. The label also records that all batches have passed, in case the stable Deployment does not show
+            // that yet.
             return DeploymentEdit.of(canary)
                     .label(ReleaseLabels.STEP, FinishStep.HANDOVER.label())
                     .paused(true)

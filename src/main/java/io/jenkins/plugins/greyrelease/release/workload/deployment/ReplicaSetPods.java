@@ -18,11 +18,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Counts the pods of the two versions by the templates of their ReplicaSets, whichever Deployment owns those. */
+/**
+ * Counts the pods of the two versions by the templates of their ReplicaSets, regardless of which Deployment owns them.
+ */
 final class ReplicaSetPods {
     private ReplicaSetPods() {}
 
-    /** What ReplicaSets say of their pods; {@code fresh} is the template of the new version. */
+    /**
+     * Counts pods from the status of the ReplicaSets.
+     *
+     * @param fresh the template of the new version
+     */
     static PodCounts count(List<ReplicaSet> sets, Optional<PodTemplateSpec> fresh) {
         int[] pods = new int[2];
         int[] ready = new int[2];
@@ -37,7 +43,7 @@ final class ReplicaSetPods {
         return new PodCounts(pods[0], ready[0], pods[1], ready[1]);
     }
 
-    /** Counts the pods of a snapshot; {@code terms} say which template is the new one. */
+    /** Counts the pods of a snapshot. {@code terms} determines which template is the new one. */
     static PodCounts count(AppSnapshot seen, RolloutTerms terms) {
         Map<String, ReplicaSet> sets = new TreeMap<>();
         Deployments.replicaSets(seen.revisions())
@@ -57,7 +63,7 @@ final class ReplicaSetPods {
             if (owners.add(owner) && TemplateHash.same(set.getSpec().getTemplate(), terms.template())) {
                 target.add(owner);
             }
-            // the template of a revert is the old version's
+            // In a revert, the target template belongs to the old version.
             int side = target.contains(owner) != terms.revert() ? 1 : 0;
             pods[side]++;
             ready[side] += PodState.active(pod) && PodState.ready(pod) ? 1 : 0;

@@ -21,9 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The writes to ReplicaSets that a hand-over needs. All of them are decided again on a live read. */
+/** The ReplicaSet writes that a hand-over needs. Each is confirmed against a live read before it is sent. */
 public final class ReplicaSetWrites {
-    /** The value that the selector's labels have on a parked ReplicaSet; no Deployment selects it. */
+    /** The value of the selector's labels on a parked ReplicaSet. No Deployment selects this value. */
     private static final String ASIDE = "grey-release-parked";
 
     private ReplicaSetWrites() {}
@@ -42,8 +42,9 @@ public final class ReplicaSetWrites {
     }
 
     /**
-     * The parked ReplicaSet: the labels that the Deployment's selector names get another value, so that no Deployment
-     * adopts it. They are not removed, and the others stay, because policies may demand labels on every workload.
+     * Returns a parked copy of the ReplicaSet: the labels in the Deployment's selector get a different value, so that
+     * no Deployment adopts it. Labels are changed rather than removed, because policies may require labels on every
+     * workload.
      */
     public static ReplicaSet parked(ReplicaSet set, LabelSelector selector) {
         Map<String, String> labels = set.getMetadata().getLabels() == null
@@ -80,7 +81,10 @@ public final class ReplicaSetWrites {
         return update(set, back, "put replicaset/" + name(set) + " back into history");
     }
 
-    /** Makes another Deployment the owner in one write, for clusters whose garbage collector does not do it. */
+    /**
+     * Transfers ownership to another Deployment in one write, for clusters whose garbage collector does not orphan the
+     * ReplicaSet.
+     */
     public static RolloutAction.Write give(ReplicaSet set, Deployment owner) {
         OwnerReference reference = new OwnerReferenceBuilder()
                 .withApiVersion("apps/v1")
@@ -143,8 +147,8 @@ public final class ReplicaSetWrites {
         try {
             return Json.readValue(json, new TypeReference<TreeMap<String, String>>() {});
         } catch (JsonProcessingException e) {
-            // Somebody edited the annotation. The deployment controller gave the ReplicaSet the same labels as its
-            // template.
+            // The annotation is corrupted. Use the template's labels, which the deployment controller also gave the
+            // ReplicaSet.
             return set.getSpec().getTemplate().getMetadata().getLabels();
         }
     }

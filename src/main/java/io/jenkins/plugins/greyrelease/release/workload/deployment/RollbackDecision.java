@@ -21,14 +21,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Rolls back one cluster: restores stable's capacity, then scales the canary down, then removes everything of the
- * release.
+ * Rolls back one cluster: restores the stable Deployment's capacity, scales the canary down, and removes the release's
+ * objects and labels.
  */
 final class RollbackDecision {
-    /** How long the garbage collector may take before we delete the ReplicaSet ourselves. */
+    /** How long to wait for the garbage collector before the release deletes the ReplicaSet itself. */
     static final Duration COLLECTION = Duration.ofSeconds(60);
 
-    /** How long stable may lack pods before canary pods that are not ready are removed to make room. */
+    /** How long the stable Deployment may lack pods before unready canary pods are removed to free resources. */
     static final Duration MAKES_WAY = Duration.ofSeconds(30);
 
     private RollbackDecision() {}
@@ -73,8 +73,8 @@ final class RollbackDecision {
     }
 
     /**
-     * How many pods to add to stable: all that are missing if capacity is short or there is no canary, otherwise as
-     * many as the surge allows.
+     * The number of pods to add to the stable Deployment: all missing pods if capacity is short or there is no canary,
+     * otherwise as many as maxSurge allows.
      */
     private static int stableUp(DeploymentView view) {
         int missing = Math.max(0, view.desired() - view.stableSpec());
@@ -85,8 +85,8 @@ final class RollbackDecision {
     }
 
     /**
-     * Scales the canary down as stable's pods begin to serve, and deletes it when it has no pods; empty when there is
-     * none.
+     * Scales the canary down as stable pods become available, and deletes it once it has no pods. Returns empty if
+     * there is no canary.
      */
     static Optional<RolloutAction> exchange(DeploymentView view) {
         if (view.canary().isEmpty()) {
@@ -146,9 +146,9 @@ final class RollbackDecision {
     }
 
     /**
-     * How many canary pods to remove because they are not ready and may hold the quota or the nodes' room that stable
-     * needs. They go if stable lacks pods for a while, otherwise neither side would ever get ready. A pod that runs may
-     * soon be ready, so it stays until the deadline.
+     * The number of unready canary pods to remove, because they may hold quota or node capacity that stable pods need.
+     * They are removed once the stable Deployment has lacked pods for a while, because otherwise neither version would
+     * ever become ready. A running pod may soon be ready, so it is kept until the deadline.
      */
     private static int inTheWay(DeploymentView view, int atMost) {
         boolean stuck = view.old().ready() < view.stableSpec() && view.idle().compareTo(MAKES_WAY) >= 0;
@@ -162,8 +162,8 @@ final class RollbackDecision {
     }
 
     /**
-     * Removes what the canary left: puts parked ReplicaSets back, and waits until the garbage collector has deleted the
-     * canary's.
+     * Cleans up after the canary: restores parked ReplicaSets, and waits until the garbage collector has deleted the
+     * canary's ReplicaSets.
      */
     private static Optional<RolloutAction> leftovers(DeploymentView view) {
         Optional<RolloutAction> parked = replaced(view).or(() -> AdoptionDecision.unpark(view));
@@ -180,8 +180,8 @@ final class RollbackDecision {
     }
 
     /**
-     * Deletes a parked ReplicaSet for which stable has made another one of the same template meanwhile. The deployment
-     * controller prefers the older of two, and would start all pods again in it.
+     * Deletes a parked ReplicaSet if the stable Deployment has since created another with the same template. The
+     * deployment controller prefers the older of the two and would recreate all pods in it.
      */
     private static Optional<RolloutAction> replaced(DeploymentView view) {
         List<ReplicaSet> running = view.old().sets().stream()
@@ -198,8 +198,8 @@ final class RollbackDecision {
     private static Optional<RolloutAction> whole(DeploymentView view) {
         boolean serves = view.old().available() >= Math.min(view.floor(), view.stableSpec());
         if (serves || view.untilDeadline().compareTo(Duration.ZERO) <= 0) {
-            // After the deadline the release ends anyway: stable asks for all its pods, and this release can do nothing
-            // more to make them serve.
+            // After the deadline the release ends anyway. The stable Deployment requests all its pods, and the release
+            // can do nothing more to make them available.
             return Optional.empty();
         }
         return Optional.of(new Wait(toServe(view, ""), view.untilDeadline()));

@@ -11,12 +11,11 @@ import java.util.Optional;
 
 /**
  * The last fallback of the hand-over: the stable Deployment rolls out the new template itself, and the canary is scaled
- * down as those pods serve. All pods are created a second time, but no ReplicaSet has to change its owner.
+ * down as those pods become available. All pods are created a second time, but no ReplicaSet has to change its owner.
  */
 final class RollingUpdateDecision {
     private RollingUpdateDecision() {}
 
-    /** The next action. */
     static RolloutAction next(DeploymentView view) {
         if (view.goal() instanceof RolloutGoal.Still) {
             return CapacityDecision.restore(view).orElse(new Wait("the release to be resumed", Duration.ZERO));
@@ -31,7 +30,7 @@ final class RollingUpdateDecision {
                 .orElseGet(() -> AdoptionDecision.wake(view));
     }
 
-    /** Gives stable the new template and resumes it, still without pods. */
+    /** Writes the new template to the stable Deployment and resumes it, still without pods. */
     private static Optional<RolloutAction> dress(DeploymentView view) {
         if (!view.dressed()) {
             return Optional.of(DeploymentEdit.of(view.stable())
@@ -63,8 +62,8 @@ final class RollingUpdateDecision {
     }
 
     /**
-     * The canary is being deleted but the garbage collector does not orphan its ReplicaSet: scales the ReplicaSet down
-     * directly.
+     * Scales the canary's ReplicaSet down directly, for when the canary is being deleted but the garbage collector does
+     * not orphan the ReplicaSet.
      */
     private static Optional<RolloutAction> shrinkOrphan(DeploymentView view) {
         Optional<ReplicaSet> left = view.fresh().sets().stream()

@@ -33,8 +33,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Reads how far a release is in one cluster, from the labels and the ReplicaSets there: nothing else is needed to go
- * on.
+ * Reads a release's progress in one cluster from its labels and ReplicaSets, which is all that is needed to resume the
+ * release.
  */
 final class RolloutRecovery {
     private static final String REVERT = "revert";
@@ -43,14 +43,14 @@ final class RolloutRecovery {
     private final Cluster cluster;
     private final ReleaseSpec spec;
 
-    /** @param spec as it is in this cluster, see {@link ImageSources#in} */
+    /** @param spec the specification resolved for this cluster, see {@link ImageSources#in} */
     public RolloutRecovery(FleetMember member, ReleaseSpec spec) {
         this.member = member;
         this.cluster = member.cluster();
         this.spec = spec;
     }
 
-    /** A cluster whose stable Deployment carries a release's labels. */
+    /** Reads a cluster whose stable Deployment has a release's labels. */
     public CompletableFuture<RolloutContext> underWay(Deployment stable) {
         PreflightReader reader = new PreflightReader(cluster, spec.namespace());
         String canaryName = spec.app() + "-" + Workloads.label(stable, ReleaseLabels.RELEASE);
@@ -61,7 +61,8 @@ final class RolloutRecovery {
     }
 
     /**
-     * A cluster that runs the new version and carries no labels: this release has ended there, or never had to begin.
+     * Reads a cluster that runs the new version and has no release labels. The release has either ended in this cluster
+     * or was not needed.
      */
     public CompletableFuture<RolloutContext> ended(Deployment stable, boolean byThisRelease) {
         return new PreflightReader(cluster, spec.namespace()).read(stable).thenApply(facts -> {
@@ -88,7 +89,7 @@ final class RolloutRecovery {
             return CompletableFuture.completedFuture(
                     place(facts, canary, revert ? origin : target, revert ? target : origin));
         }
-        // Locked, but the canary is not created yet: only the specification gives the new template.
+        // The app is locked but the canary does not exist yet, so the new template must come from the specification.
         return asked(facts).thenApply(asked -> place(facts, canary, asked, origin));
     }
 
@@ -105,8 +106,8 @@ final class RolloutRecovery {
     }
 
     /**
-     * The new template as format 1 made it, so that its releases can go on: a manifest replaced the
-     * whole template, and a new image went to one container only.
+     * Computes the new template as format 1 did, so that format 1 releases can resume: a manifest replaces the whole
+     * template, and a new image applies to only one container.
      */
     private Optional<PodTemplateSpec> before(Deployment stable) {
         if (spec.change() instanceof ReleaseSpec.Change.Manifest manifest) {
@@ -169,7 +170,7 @@ final class RolloutRecovery {
         return ReleasePhase.of(Workloads.label(stable, ReleaseLabels.PHASE));
     }
 
-    /** The canary is the first to say that all batches have passed: in the write that pauses it for the hand-over. */
+    /** The canary records first that all batches have passed, in the write that pauses it for the hand-over. */
     private static ReleasePhase phase(Deployment stable, Optional<Deployment> canary) {
         ReleasePhase phase = phase(stable);
         return phase == ReleasePhase.FORWARD

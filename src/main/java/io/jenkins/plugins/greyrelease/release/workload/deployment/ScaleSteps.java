@@ -1,22 +1,22 @@
 package io.jenkins.plugins.greyrelease.release.workload.deployment;
 
 /**
- * How many pods a single write may add or take. Pure arithmetic in the manner of Kubernetes' rolling update
- * (pkg/controller/deployment/rolling.go), over two Deployments instead of two ReplicaSets.
+ * Calculates how many pods a single write may add or remove. Pure arithmetic modelled on Kubernetes' rolling update
+ * (pkg/controller/deployment/rolling.go), but over two Deployments instead of two ReplicaSets.
  */
 public final class ScaleSteps {
     private ScaleSteps() {}
 
     /**
-     * Pods to add to a side that grows.
+     * The number of pods to add to the growing Deployment.
      *
-     * <p>10 wanted, maxSurge 2, so at most 12 together; stable 9 and canary 1, which shall be 5: 12 − (9 + 1) = 2 are
-     * added.
+     * <p>Example: 10 desired and maxSurge 2 allow 12 in total. With 9 stable pods and 1 canary pod, and a target of 5,
+     * 12 − (9 + 1) = 2 are added.
      *
-     * @param current pods of the side that grows
-     * @param target pods it shall have
-     * @param other pods of the other side
-     * @param ceiling pods both may have together
+     * @param current the replicas of the growing Deployment
+     * @param target its target replicas
+     * @param other the replicas of the other Deployment
+     * @param ceiling the maximum for both together
      * @return 0 or more
      */
     public static int up(int current, int target, int other, int ceiling) {
@@ -24,17 +24,18 @@ public final class ScaleSteps {
     }
 
     /**
-     * Pods to take from a side that shrinks. The pods that it keeps and those that certainly serve on the other side
-     * are together never less than the floor. Its own pods that do not serve now are not counted as the ones that go:
-     * they may serve when the write arrives.
+     * The number of pods to remove from the shrinking Deployment. Its remaining pods plus the other Deployment's
+     * guaranteed available pods never fall below the floor. Its unavailable pods are not assumed to be the ones
+     * removed, because they may become available before the write arrives.
      *
-     * <p>10 wanted, maxUnavailable 1, so at least 9 available; stable 8 and shall be 5, canary 3 of which 2 serve:
-     * stable keeps 9 − 2 = 7, 1 is taken. Where all 9 serve on the other side, all 8 may go.
+     * <p>Example: 10 desired and maxUnavailable 1 require 9 available. Stable has 8 with a target of 5, and 2 of 3
+     * canary pods are available. Stable keeps 9 − 2 = 7, so 1 is removed. If the canary had 9 available, all 8 could be
+     * removed.
      *
-     * @param current pods asked for on the side that shrinks
-     * @param target pods it shall have
-     * @param other pods of the other side that are certain to serve
-     * @param floor available pods that must remain
+     * @param current the replicas of the shrinking Deployment
+     * @param target its target replicas
+     * @param other the pods of the other Deployment that are guaranteed to be available
+     * @param floor the minimum number of available pods
      * @return 0 or more
      */
     public static int down(int current, int target, int other, int floor) {
@@ -42,24 +43,25 @@ public final class ScaleSteps {
     }
 
     /**
-     * Available pods that are certain to remain once the controller has carried out {@code spec}: pods beyond it are
-     * about to be deleted, and all of those may be available ones.
+     * The number of available pods that are guaranteed to remain once the controller has applied {@code spec}. Surplus
+     * pods are about to be deleted, and all of them may be available ones.
      *
-     * <p>Stable was scaled from 10 to 9, but its ten pods are all still there and available: 9 count.
+     * <p>Example: stable was scaled from 10 to 9, but all ten pods still exist and are available. The result is 9.
      *
-     * @param available pods that count now
-     * @param active pods that are there
-     * @param spec pods asked for
+     * @param available the currently available pods
+     * @param active the existing pods
+     * @param spec the requested replicas
      */
     static int certain(int available, int active, int spec) {
         return Math.max(0, available - Math.max(0, active - spec));
     }
 
     /**
-     * Pods to add to a canary that is extra: never more than {@code maxSurge} that do not serve yet.
+     * The number of pods to add to a canary in surge mode, such that at most {@code maxSurge} pods are starting at a
+     * time.
      *
-     * <p>Canary 4 of which 3 serve, to become 10, maxSurge 3: 3 − (4 − 3) = 2 are added. maxSurge 0 counts as 1: extra
-     * pods are what surge is about.
+     * <p>Example: 3 of 4 canary pods are available, the target is 10, and maxSurge is 3, so 3 − (4 − 3) = 2 are added.
+     * A maxSurge of 0 counts as 1, because surge mode needs extra pods.
      */
     public static int extra(int current, int target, int serving, int maxSurge) {
         int starting = Math.max(0, current - serving);
@@ -67,10 +69,10 @@ public final class ScaleSteps {
     }
 
     /**
-     * Pods the stable side loses at a time at the end, when the canary alone carries the load: enough to be quick, few
-     * enough that connections move over gently.
+     * The number of stable pods to remove per step at the end, when the canary alone can carry the load. The step is
+     * large enough to be quick, and small enough for connections to move gradually.
      *
-     * <p>20 pods, maxSurge 5, maxUnavailable 0: 5 at a time.
+     * <p>Example: 20 pods, maxSurge 5 and maxUnavailable 0 give 5 per step.
      */
     public static int drain(int current, int maxSurge, int maxUnavailable) {
         return Math.min(current, Math.max(1, Math.max(maxSurge, maxUnavailable)));

@@ -12,7 +12,9 @@ import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Checks that Services, budgets and policies that select the stable pods select the canary's too. */
+/**
+ * Checks that the Services, PodDisruptionBudgets and policies that select the stable pods also select the canary pods.
+ */
 final class SelectorCheck {
     private final Map<String, String> stable;
     private final Map<String, String> canary;

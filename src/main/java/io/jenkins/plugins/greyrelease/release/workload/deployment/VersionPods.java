@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The pods of one side, counted. Pods that are being deleted or have ended never count.
+ * The pods of one version, with counts. Terminating and terminated pods are excluded.
  *
- * @param sets the side's ReplicaSets
- * @param pods the side's pods that are there
- * @param spec {@code spec.replicas} of the ReplicaSets together
- * @param ready pods that are ready
- * @param available pods that are ready long enough and serve
- * @param restarts of all containers
+ * @param sets the version's ReplicaSets
+ * @param pods the version's active pods
+ * @param spec the sum of the ReplicaSets' {@code spec.replicas}
+ * @param ready the number of ready pods
+ * @param available the number of pods that have been ready long enough and are serving
+ * @param restarts the total restarts of all containers
  */
 public record VersionPods(List<ReplicaSet> sets, List<Pod> pods, int spec, int ready, int available, int restarts)
         implements RevisionPods {
@@ -29,10 +29,10 @@ public record VersionPods(List<ReplicaSet> sets, List<Pod> pods, int spec, int r
     }
 
     /**
-     * Counts. The ReplicaSet's {@code availableReplicas} says whether pods have been ready for long enough: it goes by
-     * the cluster's clock, which may differ from ours.
+     * Counts the pods. The ReplicaSet's {@code availableReplicas} determines whether pods have been ready long enough,
+     * because it uses the cluster's clock, which may differ from the local one.
      *
-     * @param serving names of the pods that endpoints report ready; empty where no Service selects them
+     * @param serving the names of the pods that are ready endpoints, or empty if no Service selects the pods
      */
     public static VersionPods of(List<ReplicaSet> sets, List<Pod> pods, Optional<Set<String>> serving) {
         List<Pod> active = new ArrayList<>();
@@ -62,7 +62,7 @@ public record VersionPods(List<ReplicaSet> sets, List<Pod> pods, int spec, int r
     }
 
     /**
-     * Changes only if another ReplicaSet of this version has more available pods, as after a
+     * Keeps the current hash unless another ReplicaSet of this version has more available pods, as after a
      * {@code kubectl rollout restart} of the stable Deployment.
      */
     @Override
@@ -81,30 +81,30 @@ public record VersionPods(List<ReplicaSet> sets, List<Pod> pods, int spec, int r
                 .or(() -> current);
     }
 
-    /** Pods that are there, ready or not. */
+    /** The number of active pods, ready or not. */
     public int active() {
         return pods.size();
     }
 
     /**
-     * How many pods can be scaled away without losing a ready one: a ReplicaSet first drops pods that it has not
-     * created yet, then deletes those that are not ready. Of 4 asked for, 3 there and 2 ready: 2.
+     * How many replicas can be removed without losing a ready pod. A ReplicaSet first drops pods that it has not
+     * created yet, then deletes unready ones. Example: with 4 requested, 3 existing and 2 ready, the result is 2.
      *
-     * @param asked pods that the side's Deployment asks for
+     * @param asked the replicas of this version's Deployment
      */
     public int idle(int asked) {
         return Math.max(0, asked - ready);
     }
 
     /**
-     * Whether the side has no pods and will get none: its ReplicaSets are at zero, their controller has seen that, and
-     * any pod left is being deleted.
+     * Whether this version has no pods and will get none: its ReplicaSets are at zero in both spec and status, and any
+     * remaining pod is terminating.
      */
     public boolean gone() {
         return active() == 0 && spec == 0 && sets.stream().allMatch(VersionPods::emptied);
     }
 
-    /** Whether the ReplicaSet says that it has no pods. */
+    /** Whether the ReplicaSet's status reports no pods. */
     public static boolean emptied(ReplicaSet set) {
         Integer replicas = set.getStatus() == null ? null : set.getStatus().getReplicas();
         return replicas == null || replicas == 0;

@@ -1,2 +1,2 @@
-/** Releases Deployments: preflight, the canary Deployment, batches, the handover and the rollback. */
+/** Releases Deployments: preflight, the canary Deployment, batches, the hand-over and the rollback. */
 package io.jenkins.plugins.greyrelease.release.workload.deployment;

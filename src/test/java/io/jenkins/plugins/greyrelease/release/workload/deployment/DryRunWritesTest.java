@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Policies of a cluster that would stop a release half-way are found before it begins. */
+/** Admission policies that would stop a release halfway are detected before it starts. */
 class DryRunWritesTest {
     private static final String CLUSTER = "gd9-a";
     private final Rig rig = new Rig(163, CLUSTER).app("cart", 3).settled();
@@ -110,7 +110,7 @@ class DryRunWritesTest {
         return asked.join();
     }
 
-    /** The cluster with a policy that sees, and may change or refuse, all that is written. */
+    /** Wraps the cluster with an admission policy that can mutate or reject every write. */
     private static Cluster under(UnaryOperator<HasMetadata> policy, Cluster cluster) {
         return (Cluster) Proxy.newProxyInstance(
                 Cluster.class.getClassLoader(), new Class<?>[] {Cluster.class}, (proxy, method, arguments) -> {

@@ -20,7 +20,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** What others write during a release, in the small world. */
+/** Tests external edits during a release, using the lightweight {@code World} model. */
 class ExternalEditDecisionTest {
     private static final RolloutGoal NEXT = new RolloutGoal.Grow(2, 8);
 
@@ -174,7 +174,9 @@ class ExternalEditDecisionTest {
         RolloutDecisionTest.assertEnded(run.world, "cart:v1", 10, uid);
     }
 
-    /** Scaled by somebody after any write: the release still ends, and on the number that was asked for last. */
+    /**
+     * If another client scales the app after any write, the release still ends, with the last requested replica count.
+     */
     @Property(tries = 80)
     void anyScaleAtAnyWriteIsWhatTheAppEndsWith(
             @ForAll @IntRange(min = 1, max = 40) int write,

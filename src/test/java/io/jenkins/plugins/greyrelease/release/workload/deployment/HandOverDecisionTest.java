@@ -25,10 +25,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The hand-over on simulated controllers: quiet whatever they suffer, and in the same state after any crash. */
+/**
+ * Tests the hand-over against simulated controllers. It must replace no pods under any controller fault, and reach the
+ * same state after any crash.
+ */
 class HandOverDecisionTest {
     private static final RolloutGoal PROMOTE = new RolloutGoal.Promote();
-    /** More than a promotion of ten pods writes. */
+    /** Exceeds the number of writes in a promotion of ten pods. */
     private static final int WRITES = 14;
 
     private static void assertQuiet(Sim sim, Consumer<Sim> trouble) {
@@ -196,7 +199,10 @@ class HandOverDecisionTest {
         assertThat(sim.log).anyMatch(line -> line.contains("roll to the new template by itself"));
     }
 
-    /** The waits are not decoration: told that everything was seen at once, the same decisions delete pods. */
+    /**
+     * Shows that the waits are necessary: if every write appears to be observed immediately, the same decisions delete
+     * pods.
+     */
     @Test
     void withoutItsWaitsTheHandOverDeletesPods() {
         int churned = 0;
@@ -213,7 +219,7 @@ class HandOverDecisionTest {
         assertThat(churned).isPositive();
     }
 
-    /** Pretends that the deployment controller has seen and done everything. */
+    /** Fakes a snapshot in which the deployment controller has observed and applied every write. */
     private static AppSnapshot blind(AppSnapshot seen) {
         Optional<Deployment> stable = seen.stable().map(Deployment.class::cast).map(HandOverDecisionTest::allSeen);
         List<ReplicaSet> sets = Deployments.replicaSets(seen.revisions()).stream()

@@ -317,7 +317,7 @@ class PreflightTest {
             """.formatted(name));
     }
 
-    /** A Deployment whose rollout is complete, with its one ReplicaSet. */
+    /** Creates a Deployment whose rollout is complete, with a single ReplicaSet. */
     private Deployment running(String yaml) {
         Deployment cart = create(Kind.DEPLOYMENT, Deployment.class, yaml);
         Map<String, String> labels = Map.of("app", "cart", "pod-template-hash", "5d8f7");

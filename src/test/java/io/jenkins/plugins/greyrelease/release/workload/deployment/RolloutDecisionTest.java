@@ -23,7 +23,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** Releases in the small world, from the lock to the labels' end. */
+/** Tests whole releases, from locking to label removal, using the lightweight {@code World} model. */
 class RolloutDecisionTest {
 
     private static Run run(int replicas, String... history) {
@@ -199,7 +199,10 @@ class RolloutDecisionTest {
         assertEnded(run.world, "cart:v2", 0, uid);
     }
 
-    /** Any sizes, any pace of the controllers: bounds hold, the end is clean, no pod of the last batch is remade. */
+    /**
+     * For any sizes and controller speed, the limits hold, the release cleans up, and no pod of the last batch is
+     * recreated.
+     */
     @Property(tries = 80)
     void anyReleaseEndsWhole(
             @ForAll @IntRange(max = 12) int replicas,
@@ -227,7 +230,10 @@ class RolloutDecisionTest {
         assertThat(world.pods.keySet()).isEqualTo(canaries);
     }
 
-    /** Turned back after any number of writes, even in the hand-over: all old, or all new where it had begun. */
+    /**
+     * A rollback after any number of writes ends entirely on the old version, or entirely on the new one if the
+     * hand-over had started.
+     */
     @Property(tries = 80)
     void anyReleaseCanBeTurnedBackAtAnyWrite(
             @ForAll @IntRange(min = 1, max = 8) int replicas,

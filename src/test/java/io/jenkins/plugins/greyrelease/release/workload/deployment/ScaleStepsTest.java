@@ -49,7 +49,7 @@ class ScaleStepsTest {
         assertThat(ScaleSteps.drain(0, 5, 5)).isZero();
     }
 
-    /** Both sides exchanged with every pod served at once: bounds hold after each write, and it comes to an end. */
+    /** If every pod becomes available immediately, the limits hold after each write and the exchange terminates. */
     @Property(tries = 2000)
     void theExchangeKeepsItsBoundsAndEnds(
             @ForAll @IntRange(max = 60) int desired,
