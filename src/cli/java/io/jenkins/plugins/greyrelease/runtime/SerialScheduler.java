@@ -6,10 +6,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Time and execution for something that knows one thread only: tasks run one at a time, in order, on the threads of
- * another scheduler, and none that was cancelled by an earlier one.
+ * A {@link Scheduler} for single-threaded code. Tasks run one at a time, in order, on the threads of another scheduler.
+ * A task that an earlier task has cancelled never runs.
  *
- * <p>Threads: as {@link Scheduler}. What one task wrote, the next one sees.
+ * <p>Threads: as for {@link Scheduler}. Each task's writes are visible to the next task.
  */
 public final class SerialScheduler implements Scheduler {
     private final Scheduler on;
@@ -18,8 +18,8 @@ public final class SerialScheduler implements Scheduler {
     private volatile boolean stopped;
 
     /**
-     * @param on where tasks run
-     * @param onError hears of a task that threw; the next task runs all the same
+     * @param on the scheduler that runs the tasks
+     * @param onError called when a task throws; the next task still runs
      */
     public SerialScheduler(Scheduler on, Consumer<Throwable> onError) {
         this.on = on;
@@ -62,7 +62,7 @@ public final class SerialScheduler implements Scheduler {
         };
     }
 
-    /** Nothing begins any more; what runs now ends. */
+    /** Prevents further tasks from starting. A running task completes. */
     public void stop() {
         stopped = true;
     }

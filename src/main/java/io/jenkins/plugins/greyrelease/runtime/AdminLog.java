@@ -5,30 +5,30 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Writes lines for administrators to the log of the process ({@code java.util.logging}). Removes control characters,
- * and user and password from addresses. Callers name the object and its cluster, and never pass bodies, headers or
- * messages of a Jenkinsfile. Thread-safe.
+ * Logs messages for administrators through {@code java.util.logging}. Removes control characters, and credentials in
+ * URLs. Callers should name the object and its cluster, and must never pass bodies, headers or messages from a
+ * Jenkinsfile. Thread-safe.
  */
 public final class AdminLog {
     private final Logger logger;
 
-    /** @param source its name is the name of the logger */
+    /** @param source the class after which the logger is named */
     public AdminLog(Class<?> source) {
         logger = Logger.getLogger(source.getName());
     }
 
-    /** The beginning of a line about a release: {@code gd9-a shop/cart release x7f2q: }. */
+    /** The prefix of a log line about a release: {@code gd9-a shop/cart release x7f2q: }. */
     public static String place(String clusters, String namespace, String app, String release) {
         return clusters + " " + namespace + "/" + app + (release.isEmpty() ? "" : " release " + release) + ": ";
     }
 
-    /** Logs a line; {@code words} is called only if the logger logs this level. */
+    /** Logs a line. The supplier is called only if the level is enabled. */
     public void line(Level level, Supplier<String> words) {
-        // without a class name the logger would take this one from the stack
+        // Without an explicit class name, the logger would infer AdminLog from the stack.
         logger.logp(level, logger.getName(), null, () -> clean(words.get()));
     }
 
-    /** Logs an error in this program, with its stack trace. */
+    /** Logs a bug in this program, with its stack trace. */
     public void defect(Throwable thrown, Supplier<String> words) {
         logger.logp(Level.SEVERE, logger.getName(), null, thrown, () -> clean(words.get()));
     }

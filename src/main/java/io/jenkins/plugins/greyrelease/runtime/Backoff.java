@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How long to wait before the next try: doubled each time, with jitter, so that a server that comes back is not asked
- * by everybody at once.
+ * Exponential backoff with jitter, so that clients do not all retry at once when a server recovers.
  *
- * <p>Example: first 200 ms, longest 30 s gives 0.1 to 0.2 s, then 0.2 to 0.4 s, … then 15 to 30 s. Not thread-safe.
+ * <p>Example: an initial bound of 200 ms and a maximum of 30 s give 0.1 to 0.2 s, then 0.2 to 0.4 s, … then 15 to 30 s.
+ * Not thread-safe.
  */
 public final class Backoff {
     private static final int JITTER_STEPS = 36 * 36;
@@ -36,18 +36,18 @@ public final class Backoff {
         return Duration.ofMillis(bound / 2 + bound / 2 * jitter() / (JITTER_STEPS - 1));
     }
 
-    /** As {@link #next}, but at least what the server asked for, if it did. */
+    /** Like {@link #next}, but returns at least the delay that the server requested, if any. */
     public Duration next(Optional<Duration> asked) {
         Duration own = next();
         return asked.filter(least -> least.compareTo(own) > 0).orElse(own);
     }
 
-    /** Call it after a success: the next delay is the first one again. */
+    /** Resets the delay to its initial value. Call this after a success. */
     public void reset() {
         failures = 0;
     }
 
-    /** How often in a row it has failed. */
+    /** The number of consecutive failures. */
     public int failures() {
         return failures;
     }

@@ -3,11 +3,11 @@ package io.jenkins.plugins.greyrelease.runtime;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** Why a future failed. */
+/** Extracts the underlying cause of a failed future. */
 public final class Causes {
     private Causes() {}
 
-    /** The failure without the wrapping that a chain of futures, or waiting for one, gives it. */
+    /** Unwraps any {@code CompletionException} or {@code ExecutionException}. */
     public static Throwable of(Throwable failure) {
         Throwable cause = failure;
         while ((cause instanceof CompletionException || cause instanceof ExecutionException)
@@ -17,7 +17,7 @@ public final class Causes {
         return cause;
     }
 
-    /** What it says, without that wrapping; the name of its class where it says nothing. */
+    /** The message of the unwrapped cause, or its class name if it has no message. */
     public static String words(Throwable failure) {
         Throwable cause = of(failure);
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();

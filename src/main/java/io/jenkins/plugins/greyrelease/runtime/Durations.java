@@ -10,9 +10,9 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as people write them. */
+/** Parses and formats human-readable durations. */
 public final class Durations {
-    /** What {@link #parse} takes, for messages. */
+    /** The syntax that {@link #parse} accepts, for error messages. */
     public static final String ALLOWED = "a duration such as '90s', '10m', '1h30m' or 'PT10M', or a number of seconds";
 
     private static final Pattern SHORT =
@@ -22,12 +22,12 @@ public final class Durations {
     private Durations() {}
 
     /**
-     * Reads a duration of zero or more.
+     * Parses a non-negative duration.
      *
      * <p>Example: {@code 90}, {@code '90'}, {@code '90s'}, {@code '1m30s'} and {@code 'PT1M30S'} are all 90 seconds.
      *
-     * @param value a whole number of seconds, text, or a {@link Duration}
-     * @throws IllegalArgumentException for anything else; the message says what is allowed
+     * @param value a whole number of seconds, a string, or a {@link Duration}
+     * @throws IllegalArgumentException for any other value; the message describes the valid syntax
      */
     public static Duration parse(Object value) {
         String text = String.valueOf(value).strip();
@@ -59,11 +59,11 @@ public final class Durations {
     }
 
     /**
-     * The short form that {@link #parse} reads.
+     * Formats a duration in the short syntax that {@link #parse} accepts.
      *
-     * <p>Example: 5400 seconds are {@code 1h30m}, nothing is {@code 0s}.
+     * <p>Example: 5400 seconds is {@code 1h30m}, and zero is {@code 0s}.
      *
-     * @param duration zero or more; less than a millisecond is cut off
+     * @param duration zero or more; truncated to milliseconds
      */
     public static String shown(Duration duration) {
         StringBuilder text = new StringBuilder();
@@ -81,7 +81,7 @@ public final class Durations {
         }
     }
 
-    /** {@code 10m}, {@code 90s}, {@code 1h30m}: the Jenkinsfile's own notation. */
+    /** Formats a duration in Jenkinsfile notation: {@code 10m}, {@code 90s}, {@code 1h30m}. */
     public static String brief(Duration duration) {
         long seconds = Math.max(0, duration.toSeconds());
         if (seconds < 60 || seconds < 600 && seconds % 60 != 0) {
@@ -91,7 +91,7 @@ public final class Durations {
         return minutes < 60 ? minutes + "m" : minutes / 60 + "h" + (minutes % 60 == 0 ? "" : minutes % 60 + "m");
     }
 
-    /** How long ago something was, as people say it: {@code 90s}, {@code 4m}, {@code 3h20m}, {@code 5d}. */
+    /** Formats an approximate age: {@code 90s}, {@code 4m}, {@code 3h20m}, {@code 5d}. */
     public static String rough(Duration duration) {
         long minutes = duration.toMinutes();
         if (minutes < 2) {
@@ -100,7 +100,7 @@ public final class Durations {
         return minutes < 60 * 48 ? brief(Duration.ofMinutes(minutes)) : duration.toDays() + "d";
     }
 
-    /** {@code 1:02:03} for an hour, two minutes and three seconds; {@code 2:03} below an hour; fractions are cut. */
+    /** Formats a duration as {@code 1:02:03}, or as {@code 2:03} below an hour. Fractions of a second are truncated. */
     public static String clock(Duration time) {
         long hours = time.toHours();
         String minutes = hours > 0 ? hours + ":" + twoDigits(time.toMinutesPart()) : Long.toString(time.toMinutes());
@@ -111,7 +111,10 @@ public final class Durations {
         return number >= 0 && number < 10 ? "0" + number : Integer.toString(number);
     }
 
-    /** {@code 3 min 10 s}; at most two units, rounded down; below ten seconds with one decimal, {@code 2.5 s}. */
+    /**
+     * Formats a duration with at most two units, rounded down: {@code 3 min 10 s}. Durations below ten seconds get one
+     * decimal: {@code 2.5 s}.
+     */
     public static String words(Duration time) {
         if (time.compareTo(Duration.ofSeconds(10)) < 0) {
             long tenths = time.toMillis() / 100;

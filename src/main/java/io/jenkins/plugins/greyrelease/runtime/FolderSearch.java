@@ -13,18 +13,18 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Searches a folder in which other programs work, such as a build or an editor. {@link Files#walk} fails when any file
- * is deleted while it walks.
+ * Searches a directory that other programs, such as a build or an editor, may modify concurrently. {@link Files#walk}
+ * is unsuitable, because it fails if a file is deleted during the walk.
  */
 public final class FolderSearch {
     private FolderSearch() {}
 
-    /** The wanted files and folders at any depth, sorted. */
+    /** Returns the matching files and directories at any depth, sorted. */
     public static List<Path> in(Path folder, Predicate<Path> wanted) throws IOException {
         return in(folder, Integer.MAX_VALUE, wanted);
     }
 
-    /** @param depth 0 for the folder alone, 1 for what is directly in it too */
+    /** @param depth 0 for only the directory itself, 1 to include its direct children */
     public static List<Path> in(Path folder, int depth, Predicate<Path> wanted) throws IOException {
         List<Path> found = new ArrayList<>();
         Files.walkFileTree(folder, Set.of(), depth, new SimpleFileVisitor<>() {

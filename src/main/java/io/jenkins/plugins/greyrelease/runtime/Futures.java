@@ -13,22 +13,21 @@ import java.util.function.Supplier;
 public final class Futures {
     private Futures() {}
 
-    /** The results of all, in order; fails with the failure of one once all have ended. */
+    /** Collects the results of all futures, in order. If any fails, the result fails after all have completed. */
     public static <T> CompletableFuture<List<T>> all(Collection<CompletableFuture<T>> futures) {
         List<CompletableFuture<T>> each = List.copyOf(futures);
         return CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new))
                 .thenApply(ended -> each.stream().map(CompletableFuture::join).toList());
     }
 
-    /**
-     * Completes one future with the result of the other. Keeps exceptions as they are, which a chain of futures would
-     * wrap.
-     */
+    /** Completes one future with the outcome of another. Unlike chaining, this does not wrap exceptions. */
     public static <T> void pass(CompletableFuture<T> from, CompletableFuture<T> to) {
         onSuccess(from, to, to::complete);
     }
 
-    /** Continues with the value of a future. If that fails, {@code result} fails with the same exception. */
+    /**
+     * Passes the value of a future to {@code next}. If the future fails, {@code result} fails with the same exception.
+     */
     public static <T> void onSuccess(CompletableFuture<T> from, CompletableFuture<?> result, Consumer<T> next) {
         from.whenComplete((value, failure) -> {
             if (failure == null) {
@@ -67,7 +66,7 @@ public final class Futures {
         });
     }
 
-    /** Runs the step for one item after another, and stops at the first failure. */
+    /** Runs the step for each item sequentially, and stops at the first failure. */
     public static <T> CompletableFuture<Void> inOrder(Iterable<T> items, Function<T, CompletableFuture<Void>> step) {
         CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
         for (T item : items) {
@@ -76,7 +75,7 @@ public final class Futures {
         return all;
     }
 
-    /** Tests one item after another, and stops at the first that passes. */
+    /** Tests the items sequentially, and stops at the first that passes. */
     public static <T> CompletableFuture<Boolean> any(Iterable<T> items, Function<T, CompletableFuture<Boolean>> test) {
         CompletableFuture<Boolean> found = CompletableFuture.completedFuture(false);
         for (T item : items) {

@@ -7,13 +7,13 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Hashes of texts, and with a secret. */
+/** SHA-256 and HMAC helpers. */
 public final class Hashes {
     private static final String HMAC = "HmacSHA256";
 
     private Hashes() {}
 
-    /** SHA-256 (FIPS 180-4) of a text in UTF-8, as 64 hexadecimal digits in lower case. */
+    /** The SHA-256 (FIPS 180-4) of a UTF-8 string, as 64 lower-case hexadecimal digits. */
     public static String sha256(String text) {
         return HexFormat.of().formatHex(digest("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
     }
@@ -26,7 +26,7 @@ public final class Hashes {
         }
     }
 
-    /** HMAC-SHA256 (RFC 2104) of these bytes, one after the other, with a secret in UTF-8; 32 bytes. */
+    /** The 32-byte HMAC-SHA256 (RFC 2104) of the concatenated parts, keyed with the UTF-8 secret. */
     public static byte[] hmac(String secret, byte[]... parts) {
         try {
             Mac mac = Mac.getInstance(HMAC);

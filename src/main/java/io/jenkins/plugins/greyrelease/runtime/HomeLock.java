@@ -9,18 +9,18 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * An exclusive lock on one file of a folder that one process uses at a time, such as Jenkins' home. Whoever has it has
- * proof that all who had it before have ended, on the machine as it was started then.
+ * An exclusive file lock in a directory that one process uses at a time, such as the Jenkins home. Holding the lock
+ * proves that all previous holders since the machine's last boot have exited.
  *
- * <p>The mark tells apart who had the lock, and holds the same hash as that of a {@link ProcessLock}. The file stays: a
- * new one would prove nothing about processes before it. Thread-safe.
+ * <p>The mark identifies the holder and contains the same hash as the mark of a {@link ProcessLock}. The file is never
+ * deleted, because a new file would prove nothing about earlier processes. Thread-safe.
  */
 public final class HomeLock implements ProcessProof {
     private static final String NAME = "process.lock";
-    /** Files that this process has locked: to open and close one of them again would release its lock. */
+    /** The files that this process has locked. Opening and closing one of them again would release its lock. */
     private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
 
-    /** Locked until the process ends. A channel that nobody refers to is closed, which ends the lock. */
+    /** Referenced until the process exits, because an unreferenced channel is closed, which releases the lock. */
     private final FileChannel held;
 
     private final String identity;
@@ -33,9 +33,10 @@ public final class HomeLock implements ProcessProof {
     }
 
     /**
-     * Takes the lock until this process ends. Proves nothing where it cannot be taken, so that others have to wait.
+     * Acquires the lock for the lifetime of this process. If the lock is unavailable, the result proves nothing, so
+     * other processes have to wait.
      *
-     * @param folder is made if it is missing
+     * @param folder the directory, which is created if it is missing
      */
     public static ProcessProof take(Path folder, Ids ids) {
         return take(folder, ProcessLock.BOOT_ID, ids);
@@ -55,10 +56,11 @@ public final class HomeLock implements ProcessProof {
             if (channel.tryLock() != null) {
                 return new HomeLock(channel, ids.next(16), identity);
             }
-            // another process uses the same home
+            // Another process uses the same home directory.
             channel.close();
         } catch (IOException | UnsupportedOperationException e) {
-            // a home that cannot be written to, no boot id, or a file system without locks: nothing can be proven here
+            // The directory is not writable, there is no boot ID, or the file system has no locks, so no proof is
+            // possible.
             return NONE;
         }
         return NONE;

@@ -1,13 +1,13 @@
 package io.jenkins.plugins.greyrelease.runtime;
 
-/** Source of random identifiers; a simulation hands in a seeded one. */
+/** A source of random identifiers. Simulations inject a seeded implementation. */
 public interface Ids {
 
     /**
-     * A fresh identifier of lower-case letters and digits that starts with a letter, fit for the end of a Kubernetes
-     * name.
+     * Returns a new identifier of lower-case letters and digits that starts with a letter, suitable as the suffix of a
+     * Kubernetes name.
      *
-     * @param length characters, 4 to 32
+     * @param length the number of characters, 4 to 32
      */
     String next(int length);
 }

@@ -11,10 +11,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Time as it passes, on a small pool of daemon threads. The only class that reads the machine's clocks.
+ * A real-time {@link Scheduler} on a small pool of daemon threads. This is the only class that reads the system clocks.
  *
- * <p>Threads: named {@code grey-release-1} and so on, with the class loader of this class as their context class
- * loader, independent of the thread that started them. They end with {@link #close}.
+ * <p>Threads are named {@code grey-release-1} and so on. Their context class loader is the loader of this class,
+ * regardless of which thread started them. They exit after {@link #close}.
  */
 public final class LiveScheduler implements Scheduler, AutoCloseable {
     private final long origin = System.nanoTime();
@@ -22,10 +22,10 @@ public final class LiveScheduler implements Scheduler, AutoCloseable {
     private final ScheduledThreadPoolExecutor pool;
 
     /**
-     * Starts no thread before there is a task.
+     * Threads are started on demand.
      *
-     * @param threads 1 or more; tasks do not block, so few are enough
-     * @param onError hears of a task that threw; called on the task's thread
+     * @param threads 1 or more; a few are enough, because tasks do not block
+     * @param onError called on the task's thread when a task throws
      */
     public LiveScheduler(int threads, Consumer<Throwable> onError) {
         this.onError = onError;
@@ -44,26 +44,26 @@ public final class LiveScheduler implements Scheduler, AutoCloseable {
         return Duration.ofNanos(System.nanoTime() - origin);
     }
 
-    /** Runs the task on the pool; once closed, nothing runs any more. */
+    /** Runs the task on the pool. Does nothing once the scheduler is closed. */
     @Override
     public void execute(Runnable task) {
         pool.execute(() -> run(task));
     }
 
-    /** As {@link Scheduler#after}; once closed, nothing runs any more. */
+    /** See {@link Scheduler#after}. Does nothing once the scheduler is closed. */
     @Override
     public Timer after(Duration delay, Runnable task) {
         ScheduledFuture<?> waiting = pool.schedule(() -> run(task), Math.max(0, delay.toNanos()), TimeUnit.NANOSECONDS);
         return () -> waiting.cancel(false);
     }
 
-    /** Lets running tasks end and forgets all others. */
+    /** Lets running tasks complete and discards all others. */
     @Override
     public void close() {
         pool.shutdown();
     }
 
-    /** The pool would keep what a task throws in a future that nobody looks at. */
+    /** Catches exceptions, which the pool would otherwise store in a future that is never read. */
     private void run(Runnable task) {
         try {
             task.run();

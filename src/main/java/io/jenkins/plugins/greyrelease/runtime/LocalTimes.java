@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Texts that were made for everybody have their times in UTC: a reader gets them by the clock on the wall. */
+/** Converts the UTC timestamps in shared messages to the reader's time zone. */
 public final class LocalTimes {
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
     private static final Pattern INSTANT =
@@ -15,13 +15,13 @@ public final class LocalTimes {
 
     private LocalTimes() {}
 
-    /** The text with its times in this zone. */
+    /** Converts all timestamps in the text to the given zone. */
     public static String in(ZoneId zone, String text) {
         return INSTANT.matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(shown(zone, Instant.parse(found.group()))));
     }
 
-    /** One time in this zone. */
+    /** Formats an instant in the given zone. */
     public static String shown(ZoneId zone, Instant at) {
         return MOMENT.withZone(zone).format(at);
     }

@@ -31,12 +31,12 @@ public record Message(String code, List<Message> args, String text) {
     /** The empty message. */
     public static final Message NONE = plain("");
 
-    /** Marks an argument that names who caused the event. */
+    /** The code of an argument that names the actor who caused the event. */
     private static final String ACTOR = "actor";
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
 
-    /** Translates for the reader of the page that this thread is rendering. */
+    /** The translation function for the page that this thread is rendering. */
     private static final ThreadLocal<Function<Message, String>> READER = ThreadLocal.withInitial(() -> Message::text);
 
     public Message {
@@ -46,20 +46,20 @@ public record Message(String code, List<Message> args, String text) {
     /**
      * Creates a message.
      *
-     * @param english has a placeholder, such as <code>{0}</code>, for each argument
-     * @param args messages, or values that are shown as they are
+     * @param english the template, with a placeholder such as <code>{0}</code> for each argument
+     * @param args messages, or values that are shown untranslated
      */
     public static Message of(String code, String english, Object... args) {
         List<Message> all = Arrays.stream(args).map(Message::from).toList();
         return new Message(code, all, format(english, all));
     }
 
-    /** Creates a message and returns it {@link #shown}. */
+    /** Creates a message and returns its translated text, see {@link #shown}. */
     public static String say(String code, String english, Object... args) {
         return of(code, english, args).shown();
     }
 
-    /** Renders a page. Meanwhile, {@link #shown} translates with the given function. */
+    /** Renders a page. During rendering, {@link #shown} translates with the given function. */
     public static String render(Function<Message, String> translation, Supplier<String> page) {
         READER.set(translation);
         try {
@@ -74,17 +74,17 @@ public record Message(String code, List<Message> args, String text) {
         return READER.get().apply(this);
     }
 
-    /** A message unchanged, any other value as plain text. */
+    /** Returns a message unchanged, and wraps any other value as plain text. */
     public static Message from(Object value) {
         return value instanceof Message message ? message : plain(String.valueOf(value));
     }
 
-    /** Text without a code. */
+    /** Wraps a string as a message without a code. */
     public static Message plain(String text) {
         return new Message("", List.of(), text);
     }
 
-    /** Texts without a code. */
+    /** Wraps strings as messages without a code. */
     public static List<Message> plain(List<String> texts) {
         return texts.stream().map(Message::plain).toList();
     }
@@ -148,7 +148,7 @@ public record Message(String code, List<Message> args, String text) {
                 : args.stream().flatMap(each -> each.findActor().stream()).findFirst();
     }
 
-    /** One argument; {@link #NONE} if the message has fewer. */
+    /** The argument at the index, or {@link #NONE} if the index is out of range. */
     public Message arg(int index) {
         return index < args.size() ? args.get(index) : NONE;
     }
@@ -168,7 +168,7 @@ public record Message(String code, List<Message> args, String text) {
         return node;
     }
 
-    /** A string for plain text, otherwise an object. */
+    /** Serializes plain text as a JSON string, and any other message as an object. */
     @JsonValue
     public JsonNode json() {
         JsonNodeFactory nodes = JsonNodeFactory.instance;
@@ -183,12 +183,16 @@ public record Message(String code, List<Message> args, String text) {
         return new Message(node.path("code").asText(), args, (node.isObject() ? node.path("text") : node).asText());
     }
 
-    /** Messages as one string, for classes that Jenkins stores: it cannot store records. */
+    /**
+     * Serializes messages to one string for classes that Jenkins persists, because Jenkins cannot persist Java records.
+     */
     public static String store(List<Message> messages) {
         return Json.valueToTree(messages).toString();
     }
 
-    /** Reads what {@link #store} wrote. If that is null, returns the texts that an earlier version stored instead. */
+    /**
+     * Parses the output of {@link #store}. If that is null, falls back to the plain texts of the older stored format.
+     */
     public static List<Message> load(String stored, List<String> texts) {
         try {
             return stored == null ? plain(texts) : Json.readValue(stored, new TypeReference<List<Message>>() {});

@@ -31,7 +31,9 @@ public final class NamePatterns {
 
     public static final Pattern TAG = Pattern.compile("\\w[\\w.-]{0,127}");
 
-    /** An image reference: host and port, path, tag, digest; as the distribution project's reference grammar. */
+    /**
+     * An image reference with host, port, path, tag and digest, following the distribution project's reference grammar.
+     */
     public static final Pattern IMAGE = Pattern.compile("(?=.{1,600}$)"
             + "(?:[A-Za-z0-9](?:[-A-Za-z0-9.]*[A-Za-z0-9])?(?::\\d{1,5})?/)?"
             + REPOSITORY

@@ -4,14 +4,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Says that credentials can be read on their way. */
+/** Warns about credentials that are sent over unencrypted HTTP. */
 public final class PlainHttp {
     private static final Pattern THIS_MACHINE =
             Pattern.compile("http://(?:localhost|127\\.[0-9.]+|\\[::1])(?:[:/].*)?");
 
     private PlainHttp() {}
 
-    /** What to know of an address that credentials are sent to; empty: it is https, or on this machine. */
+    /** Returns a warning for a URL to which credentials are sent, or empty if it uses https or a loopback address. */
     public static Optional<String> remark(String url) {
         String address = url.toLowerCase(Locale.ROOT);
         return !address.startsWith("http://") || THIS_MACHINE.matcher(address).matches()

@@ -3,11 +3,11 @@ package io.jenkins.plugins.greyrelease.runtime;
 import java.util.regex.Pattern;
 
 /**
- * Words of others for people: a pod's message, an event, the log of a build. What they hold besides text could steer
- * the terminal that shows them, and hide or fake what stands there.
+ * Sanitizes untrusted text for display, such as a pod's message, an event or a build log. Control characters in such
+ * text could manipulate the terminal and hide or fake output.
  */
 public final class Printable {
-    /** Such as {@code ESC [ 31 m}. */
+    /** Matches ANSI escape sequences such as {@code ESC [ 31 m}, and carriage returns. */
     private static final Pattern SEQUENCE = Pattern.compile("\\u001b\\[[0-?]*[ -/]*[@-~]|\\r");
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\u0080-\\u009f&&[^\\n\\t]]");
@@ -16,19 +16,17 @@ public final class Printable {
 
     private Printable() {}
 
-    /** Without control characters but line breaks and tabs; colours are left out, of others a mark stays. */
+    /** Removes ANSI escape sequences, and replaces other control characters except newlines and tabs with U+FFFD. */
     public static String text(String words) {
         return CONTROL.matcher(SEQUENCE.matcher(words).replaceAll("")).replaceAll("\uFFFD");
     }
 
-    /** One line: each run of white space, line separators and control characters becomes one space. */
+    /** Converts to a single line: each run of white space, line separators and control characters becomes one space. */
     public static String line(String words) {
         return SPACE.matcher(words).replaceAll(" ");
     }
 
-    /**
-     * {@link #text} as one entry of a log: its further lines are indented, so that none looks like an entry of its own.
-     */
+    /** Like {@link #text}, but indents continuation lines, so that none can be mistaken for a separate log entry. */
     public static String entry(String words) {
         return text(words).replace("\n", "\n    ");
     }

@@ -17,19 +17,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An exclusive lock on a file of its own, which a process holds until it ends, however it ends. Another one that gets
- * the lock of that very file, on the machine as it was started then, has proof.
+ * An exclusive lock on a dedicated file, which a process holds until it exits for any reason. If another process can
+ * lock the same file during the same boot of the machine, the holder has provably exited.
  *
- * <p>The mark names the file and holds a hash of the machine's boot id and of the file's device and inode: containers
- * may share a host name and machines a home folder, and a copied file is not locked. Linux only, as other systems have
- * no boot id.
+ * <p>The mark names the file and contains a hash of the machine's boot ID and the file's device and inode. The hash is
+ * needed because containers may share a host name, machines may share a home directory, and a copied file is not
+ * locked. Linux only, because other systems have no boot ID.
  *
  * <p>Thread-safe.
  */
 public final class ProcessLock implements ProcessProof, AutoCloseable {
     static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Pattern MARK = Pattern.compile("([a-z0-9]{16})-([0-9a-f]{32})");
-    /** Files that this process has locked: to open and close one of them would release its lock. */
+    /** The files that this process has locked. Opening and closing one of them would release its lock. */
     private static final Set<String> OWN = ConcurrentHashMap.newKeySet();
 
     private final Path folder;
@@ -46,7 +46,10 @@ public final class ProcessLock implements ProcessProof, AutoCloseable {
         this.mark = mark;
     }
 
-    /** Takes a lock for this process; empty where there can be none, so that others have to wait. */
+    /**
+     * Acquires a lock for this process. Returns empty if locking is not possible, in which case other processes have to
+     * wait.
+     */
     public static Optional<ProcessLock> take(Path folder, Ids ids) {
         return take(folder, BOOT_ID, ids);
     }
@@ -55,7 +58,7 @@ public final class ProcessLock implements ProcessProof, AutoCloseable {
         String name = ids.next(16);
         Path file = file(folder, name);
         try {
-            // only its owner may lock it: nobody else can pretend that a process lives
+            // Only the owner may lock the file, so that other users cannot make a dead process appear alive.
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             String mark = name + "-" + identity(bootId, file);
             OWN.add(name);
@@ -65,7 +68,7 @@ public final class ProcessLock implements ProcessProof, AutoCloseable {
             }
             channel.close();
         } catch (IOException | UnsupportedOperationException e) {
-            // no such folder, no boot id, or a file system without locks: nothing can be proven here
+            // The directory is missing, there is no boot ID, or the file system has no locks, so no proof is possible.
             return Optional.empty();
         }
         return Optional.empty();
@@ -90,12 +93,14 @@ public final class ProcessLock implements ProcessProof, AutoCloseable {
                 FileLock lock = channel.tryLock()) {
             return lock != null && identity(bootId, file).equals(named.group(2));
         } catch (IOException | OverlappingFileLockException e) {
-            // somebody else's file, or somebody else proves the same just now
+            // The file belongs to another user, or another thread is running the same check.
             return false;
         }
     }
 
-    /** Ends the lock, and takes the file away: for a process that has given up all that it held. */
+    /**
+     * Releases the lock and deletes the file. Call this only after the process has released everything that it held.
+     */
     @Override
     public void close() {
         try {
@@ -112,7 +117,7 @@ public final class ProcessLock implements ProcessProof, AutoCloseable {
         return folder.resolve("grey-process-" + name);
     }
 
-    /** A hash of a file and of the machine as it was started. */
+    /** A hash that identifies the file and the current boot of the machine. */
     static String identity(Path bootId, Path file) throws IOException {
         return Hashes.sha256(Files.readString(bootId).strip()
                         + " " + Files.getAttribute(file, "unix:dev", LinkOption.NOFOLLOW_LINKS)

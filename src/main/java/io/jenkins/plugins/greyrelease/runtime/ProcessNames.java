@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Guesses what somebody meant. */
+/** Suggests the intended spelling of a mistyped name. */
 public final class ProcessNames {
 
     private static final int SHORT = 3;
@@ -13,8 +13,8 @@ public final class ProcessNames {
     private ProcessNames() {}
 
     /**
-     * The known name that is nearest to {@code wrong}, if one is near enough to be meant. One that only goes on is
-     * nearer than any other: {@code batch} means {@code batches}, not {@code patch}.
+     * The known name closest to {@code wrong}, if any is close enough. Names that start with the input are preferred:
+     * {@code batch} suggests {@code batches}, not {@code patch}.
      */
     public static Optional<String> nearest(String wrong, Collection<String> known) {
         return known.stream()
@@ -25,8 +25,9 @@ public final class ProcessNames {
     }
 
     /**
-     * The known name that {@code wrong} is but for one edit or the case of letters, where most names are not known.
-     * Another letter in a name of three makes another name: {@code pod} is not meant to be {@code pwd}.
+     * The known name that differs from {@code wrong} only by one edit or by letter case. Use this stricter match where
+     * unknown names are common. A substitution in a name of up to three letters does not count: {@code pod} does not
+     * suggest {@code pwd}.
      */
     public static Optional<String> misspelled(String wrong, Collection<String> known) {
         return known.contains(wrong)
@@ -36,14 +37,16 @@ public final class ProcessNames {
                         .filter(name -> wrong.length() > SHORT || name.length() != wrong.length());
     }
 
-    /** A clause for the end of a message: {@code ; did you mean 'x'?}, or nothing. */
+    /** Returns a message suffix such as {@code ; did you mean 'x'?}, or an empty string. */
     public static String hint(String wrong, Collection<String> known) {
         return nearest(wrong, known)
                 .map(name -> "; did you mean '" + name + "'?")
                 .orElse("");
     }
 
-    /** Edits (insert, delete, replace, swap of neighbours) between both, letter case ignored. */
+    /**
+     * The case-insensitive edit distance, counting insertions, deletions, substitutions and adjacent transpositions.
+     */
     public static int distance(String a, String b) {
         String x = a.toLowerCase(Locale.ROOT);
         String y = b.toLowerCase(Locale.ROOT);

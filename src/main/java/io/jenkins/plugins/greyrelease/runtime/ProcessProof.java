@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.runtime;
 
-/** Lets processes prove to each other that one has ended. Whoever cannot prove it waits instead. */
+/** Lets one process prove that another has exited. A process that has no such proof must wait instead. */
 public interface ProcessProof {
 
     /** Proves nothing. */
@@ -16,9 +16,9 @@ public interface ProcessProof {
         }
     };
 
-    /** What this process leaves where others see it; empty if its end cannot be proven. */
+    /** The token that this process publishes for other processes, or an empty string if its exit cannot be proven. */
     String mark();
 
-    /** Whether the process that left this mark has ended for certain. */
+    /** Whether the process that published this mark has definitely exited. */
     boolean ended(String mark);
 }

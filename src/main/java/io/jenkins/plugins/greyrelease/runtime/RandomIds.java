@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.runtime;
 import java.security.SecureRandom;
 
 /**
- * Identifiers that nobody can guess and that no two processes share. The only class that draws real chance.
+ * Generates unguessable identifiers that are unique across processes. This is the only class that uses real randomness.
  *
  * <p>Thread-safe.
  */

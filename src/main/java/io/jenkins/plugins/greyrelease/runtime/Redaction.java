@@ -11,13 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Takes secrets out of what others say, before it is shown: servers repeat in their answers what they were sent, and
- * people put passwords into addresses. Immutable; thread-safe.
+ * Removes secrets from external text before it is displayed. Servers echo request data in their responses, and users
+ * put passwords in URLs. Immutable and thread-safe.
  *
- * <p>Does not know parts of a secret, nor secrets of less than four characters, which any text may have in it.
+ * <p>Does not detect fragments of a secret, or secrets shorter than four characters, which could occur in any text.
  */
 public final class Redaction {
-    /** What stands where a secret stood. */
+    /** The replacement for a secret. */
     public static final String HIDDEN = "****";
 
     private static final int SHORTEST = 4;
@@ -34,15 +34,15 @@ public final class Redaction {
         this.forms = secrets.stream()
                 .filter(each -> each.length() >= SHORTEST)
                 .distinct()
-                // one that is in another one must not leave the rest of it
+                // Longest first, so that a secret that contains another is removed completely.
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(Redaction::forms)
                 .toList();
     }
 
     /**
-     * Of requests with these headers {@code Authorization}: the token, or the password (or the user, where a token
-     * stands in its place and there is no password), however they are encoded.
+     * Creates a redaction for the given {@code Authorization} header values. It hides the token or password in any
+     * encoding. If the password is empty, the user name is treated as the token.
      */
     public static Redaction of(List<String> authorizations) {
         List<String> secrets = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class Redaction {
         return new Redaction(secrets);
     }
 
-    /** One that takes out these secrets too. */
+    /** Returns a copy that also hides the given secrets. */
     public Redaction and(Collection<String> others) {
         List<String> both = new ArrayList<>(secrets);
         both.addAll(others);
@@ -74,42 +74,49 @@ public final class Redaction {
         return withoutUserInfo(clean);
     }
 
-    /** The text with its addresses, {@code https://me:word@git.example/x}, as {@code https://****@git.example/x}. */
+    /**
+     * Masks credentials in the text's URLs: {@code https://me:word@git.example/x} becomes
+     * {@code https://****@git.example/x}.
+     */
     public static String withoutUserInfo(String text) {
         return text.indexOf('@') < 0 ? text : USER_INFO.matcher(text).replaceAll(HIDDEN + "@");
     }
 
-    /** An address as everybody may have it: {@code https://me:word@git.example/x} as {@code https://git.example/x}. */
+    /** Removes credentials from a URL: {@code https://me:word@git.example/x} becomes {@code https://git.example/x}. */
     public static String plain(String address) {
         return address.matches("(?i)https?://.*")
                 ? USER_INFO.matcher(address).replaceFirst("")
                 : withoutUserInfo(address);
     }
 
-    /** Whether an address has user or password in it. */
+    /** Whether a URL contains a user name or password. */
     public static boolean hasUserInfo(String address) {
         return USER_INFO.matcher(address).find();
     }
 
-    /** All ways to write a secret: each character as it is or escaped, whatever its neighbours are; or all coded. */
+    /**
+     * A pattern for all encodings of a secret: each character literal or escaped independently, or the whole secret in
+     * hexadecimal or Base64.
+     */
     private static Pattern forms(String secret) {
         byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
         StringBuilder ways = new StringBuilder();
         secret.codePoints().forEach(each -> ways.append(character(each)));
         ways.append('|').append(HexFormat.of().formatHex(bytes));
-        // in front of it there may be "Bearer " or a user, which moves the digits of Base64
+        // A prefix such as "Bearer " or a user name shifts the Base64 alignment.
         for (int before = 0; before < CODED_BYTES; before++) {
             String digits = digits(bytes, before).replace("+", "[+-]").replace("/", "[/_]");
             ways.append("|(?<!").append(CODED).append(')').append(CODED).append("{0,400}?");
             ways.append(digits).append(CODED).append("*={0,2}");
         }
-        // hexadecimal digits come in both cases
+        // Hexadecimal digits may be upper or lower case.
         return Pattern.compile(ways.toString(), Pattern.CASE_INSENSITIVE);
     }
 
     /**
-     * The digits of Base64 (RFC 4648, 4) that these bytes alone decide, where so many bytes stand before them: a digit
-     * is six bits, so of four bytes after one more ({@code before} = 1) digits 2 to 5, but not 1, which is of both.
+     * The Base64 digits (RFC 4648, 4) that depend only on the given bytes when {@code before} other bytes precede them.
+     * A digit encodes six bits. Example: for four bytes with {@code before} = 1, these are digits 2 to 5; digit 1 also
+     * depends on the preceding byte.
      */
     private static String digits(byte[] bytes, int before) {
         byte[] moved = new byte[before + bytes.length];
@@ -119,7 +126,8 @@ public final class Redaction {
     }
 
     /**
-     * As it is, or as addresses, JSON and pages have it, those in pages included: {@code \\\"}, {@code &amp;quot;}, …
+     * A pattern for one character, literal or escaped as in URLs, JSON and HTML, including nested escapes such as
+     * {@code \\\"} and {@code &amp;quot;}.
      */
     private static String character(int point) {
         String text = Character.toString(point);

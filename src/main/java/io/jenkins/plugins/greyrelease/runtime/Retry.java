@@ -6,15 +6,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Makes a call again that has failed for a reason that passes. No thread waits meanwhile.
+ * Retries a call after a transient failure, without blocking a thread.
  *
- * @param tries how often at most, the first one among them
- * @param pause between two tries
- * @param passes whether another try may help, asked with the failure as {@link Causes} has it
+ * @param tries the maximum number of attempts, including the first
+ * @param pause the delay between attempts
+ * @param passes tests whether a failure, unwrapped by {@link Causes}, is transient
  */
 public record Retry(Scheduler scheduler, int tries, Duration pause, Predicate<Throwable> passes) {
 
-    /** Calls until it works; fails as the last try did. */
+    /** Calls until an attempt succeeds, or fails with the last attempt's exception. */
     public <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> call) {
         return call(call, 1);
     }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.concurrent.Executor;
 
 /**
- * Time and execution, handed to everything that waits or reacts, so that a simulation can run the same code in
+ * A clock and executor that is injected into all asynchronous code, so that a simulation can run the same code in
  * virtual time.
  *
  * <p>Threads: all methods may be called from any thread. Tasks given to {@link #execute} and {@link #after} run on the
@@ -13,23 +13,23 @@ import java.util.concurrent.Executor;
  */
 public interface Scheduler extends Executor {
 
-    /** The wall clock, for records and people. It may be wrong; no decision rests on it. */
+    /** The wall-clock time, for records and display. It may be wrong, so no decision depends on it. */
     Instant now();
 
-    /** Monotonic time since an origin of the scheduler's own. Durations are measured with this. */
+    /** Monotonic time since an arbitrary origin. Use this to measure durations. */
     Duration elapsed();
 
     /**
      * Runs {@code task} once after {@code delay}.
      *
      * @param delay zero or more
-     * @return a handle that cancels the task if it has not begun
+     * @return a handle that cancels the task if it has not started
      */
     Timer after(Duration delay, Runnable task);
 
-    /** A task that waits for its time. */
+    /** A handle for a scheduled task. */
     interface Timer {
-        /** Forgets the task if it has not begun; harmless otherwise. */
+        /** Cancels the task. Has no effect if the task has already started. */
         void cancel();
     }
 }

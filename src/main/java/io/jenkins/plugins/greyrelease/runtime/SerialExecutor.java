@@ -6,9 +6,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Runs tasks one at a time, in the order they came, on another executor: a thread is held only while a task runs.
+ * Runs tasks one at a time, in submission order, on another executor. A thread is held only while a task runs.
  *
- * <p>Threads: {@link #execute} may be called from any thread. What one task wrote, the next one sees.
+ * <p>Threads: {@link #execute} may be called from any thread. Each task's writes are visible to the next task.
  */
 public final class SerialExecutor implements Executor {
     private final Executor executor;
@@ -16,10 +16,7 @@ public final class SerialExecutor implements Executor {
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private boolean running;
 
-    /**
-     * @param executor where tasks run
-     * @param onError hears of a task that threw; the next task runs all the same
-     */
+    /** @param onError called when a task throws; the next task still runs */
     public SerialExecutor(Executor executor, Consumer<RuntimeException> onError) {
         this.executor = executor;
         this.onError = onError;

@@ -12,9 +12,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Text from the bytes of a file that somebody saved: UTF-8, UTF-16 or UTF-32, with or without a byte-order mark.
- * Without one they are told apart as YAML and JSON have it, by where the zeros of the first character are. PowerShell,
- * for one, writes UTF-16.
+ * Decodes a user's text file in UTF-8, UTF-16 or UTF-32, with or without a byte-order mark. Without a mark, the
+ * encoding is detected as in YAML and JSON, from the position of the zero bytes in the first character. PowerShell, for
+ * example, writes UTF-16.
  */
 public final class TextDecoder {
     private static final Charset UTF_32BE = Charset.forName("UTF-32BE");
@@ -26,13 +26,14 @@ public final class TextDecoder {
     private TextDecoder() {}
 
     /**
-     * The text, without its byte-order mark.
+     * Returns the text without its byte-order mark.
      *
-     * @throws EncodingException if it is none in these encodings
+     * @throws EncodingException if the bytes are not valid in the detected encoding
      */
     public static String decode(byte[] bytes) throws EncodingException {
         Charset charset = charset(bytes);
-        // Validated first: a strict decoder would keep a second copy of the text, with two bytes for each character.
+        // Validate in a separate pass, because a strict decoder would hold a second copy of the text, at two bytes per
+        // character.
         int wrong = firstWrong(bytes, charset);
         if (wrong >= 0) {
             throw new EncodingException(problem(bytes, charset, wrong));
@@ -47,11 +48,11 @@ public final class TextDecoder {
     }
 
     /**
-     * The text of a file that should be small. Never more is read than that, whatever was said of its length: a file
-     * can grow, and {@code /dev/zero} has neither a length nor an end.
+     * Reads a file that should be small. The limit is enforced while reading, because the reported length is
+     * unreliable: a file can grow, and {@code /dev/zero} has neither a length nor an end.
      *
-     * @param most bytes
-     * @throws EncodingException if it has more, or is no text
+     * @param most the maximum number of bytes
+     * @throws EncodingException if the file is too large or is not text
      */
     public static String read(InputStream in, int most) throws IOException {
         byte[] bytes = in.readNBytes(most + 1);
@@ -61,14 +62,17 @@ public final class TextDecoder {
         return decode(bytes);
     }
 
-    /** As above, of a file on this machine. */
+    /** Like {@link #read(InputStream, int)}, for a local file. */
     public static String read(Path file, int most) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return read(in, most);
         }
     }
 
-    /** Whether it is UTF-8 without a byte-order mark, the one form that programs read which do not look for others. */
+    /**
+     * Whether the bytes are UTF-8 without a byte-order mark, which is the only form that programs without encoding
+     * detection can read.
+     */
     public static boolean isPlain(byte[] bytes) throws EncodingException {
         return Arrays.equals(bytes, decode(bytes).getBytes(StandardCharsets.UTF_8));
     }
@@ -126,7 +130,7 @@ public final class TextDecoder {
         return result.isError() ? Math.min(in.position(), bytes.length - 1) : -1;
     }
 
-    /** Whether bytes above ASCII come in pairs, as the usual characters of GB18030 do, at least two in a row. */
+    /** Whether the non-ASCII bytes form at least two consecutive pairs, as common GB18030 characters do. */
     private static boolean chinese(byte[] bytes, int from) {
         int run = 0;
         while (from + run < bytes.length && (bytes[from + run] & 0xff) > 0xa0) {
@@ -135,7 +139,10 @@ public final class TextDecoder {
         return run >= 4 && run % 2 == 0;
     }
 
-    /** Bytes that are no text, or too many. The message says why and what to do; it goes on after the file's name. */
+    /**
+     * Thrown if a file is not text or is too large. The message gives the cause and a fix, and is meant to follow the
+     * file name.
+     */
     public static final class EncodingException extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -1,2 +1,5 @@
-/** Time, chance and threads as interfaces; {@code LiveScheduler} and {@code RandomIds} are the real ones. */
+/**
+ * Interfaces for time, randomness and threads, with {@code LiveScheduler} and {@code RandomIds} as the real
+ * implementations.
+ */
 package io.jenkins.plugins.greyrelease.runtime;

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Processes that really run one after the other, or beside each other, on one home. */
+/** Tests real processes that use one home directory, in sequence or concurrently. */
 class HomeLockTest {
     @TempDir
     private Path home;
 
     private final List<Process> started = new ArrayList<>();
 
-    /** Holds the lock of a home until it is killed. Says its mark, and which holders before it have ended. */
+    /** Holds the home lock until it is killed. Prints its mark, and whether each earlier holder has exited. */
     static final class Holder {
         private Holder() {}
 
@@ -31,12 +31,12 @@ class HomeLockTest {
                 System.out.println(proof.ended(args[each]));
             }
             System.in.read();
-            // the channel of a lock that nobody uses any more may be closed
+            // Keep the lock reachable, because an unreferenced channel may be closed.
             System.out.println(proof.mark());
         }
     }
 
-    /** A process that has begun to use a home, and what it said. */
+    /** A started holder process and its output. */
     private record Begun(Process process, String mark, List<String> ended) {
 
         void kill() throws InterruptedException {
@@ -100,7 +100,7 @@ class HomeLockTest {
         assertThat(beside.ended()).containsExactly("false");
     }
 
-    /** Such as a copy of the home, or that of another controller. */
+    /** For example, a copy of the home directory, or another controller's. */
     @Test
     void nothingIsProvenAboutAnotherHome() throws IOException, InterruptedException {
         Begun first = begin(home);
@@ -110,7 +110,7 @@ class HomeLockTest {
         assertThat(begin(copy, first.mark()).ended()).containsExactly("false");
     }
 
-    /** Such as a home that two machines share, whose locks may not reach the other one. */
+    /** For example, two machines share a home directory, but its locks may not be visible across machines. */
     @Test
     void nothingIsProvenOnAnotherMachineOrAfterItStartedAgain() throws IOException, InterruptedException {
         Begun first = begin(home);

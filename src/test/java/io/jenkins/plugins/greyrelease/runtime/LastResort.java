@@ -1,8 +1,8 @@
 package io.jenkins.plugins.greyrelease.runtime;
 
 /**
- * For how long a test waits for other threads and processes before it gives up. Only what never comes takes that long,
- * however busy the machine is; how fast something is, {@code grey bench} measures.
+ * The timeout for tests that wait for other threads or processes. It is long enough to expire only on a real hang, even
+ * on a busy machine. Use {@code grey bench} to measure speed.
  */
 public final class LastResort {
     public static final int MINUTES = 5;

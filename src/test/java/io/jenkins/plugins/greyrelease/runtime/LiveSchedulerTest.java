@@ -45,7 +45,7 @@ class LiveSchedulerTest {
         List<String> ran = new ArrayList<>();
         CountDownLatch cancelled = new CountDownLatch(1);
         CountDownLatch done = new CountDownLatch(1);
-        // the only thread is busy until it is cancelled, however slow this machine is
+        // Keep the only thread busy until the task is cancelled, so that the test does not depend on timing.
         scheduler.execute(() -> awaits(cancelled));
         scheduler.after(Duration.ZERO, () -> ran.add("cancelled")).cancel();
         scheduler.after(Duration.ZERO, done::countDown);

@@ -3,11 +3,11 @@ package io.jenkins.plugins.greyrelease.runtime;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Runs what counts its threads in a group of its own, so that tests beside it are not counted. */
+/** Runs a thread-counting test in its own thread group, so that the threads of concurrent tests are not counted. */
 public final class OwnThreads {
     private OwnThreads() {}
 
-    /** Waits for it, and fails as it does. */
+    /** Waits for the test and propagates its failure. */
     public static void run(String name, Consumer<ThreadGroup> test) {
         ThreadGroup group = new ThreadGroup(name);
         CompletableFuture<Void> end = new CompletableFuture<>();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Locks of processes that really run and are really killed. */
+/** Tests the locks of real processes that are killed. */
 class ProcessLockTest {
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
@@ -89,7 +89,7 @@ class ProcessLockTest {
         }
     }
 
-    /** A second engine in this process looks at the first one's lock: it must not end by that. */
+    /** A second engine in this process may check the first engine's lock, and that check must not release it. */
     @Test
     void nothingIsProvenAboutThisProcessItself() throws InterruptedException {
         ProcessLock second = ProcessLock.take(folder, new RandomIds()).orElseThrow();
@@ -98,7 +98,7 @@ class ProcessLockTest {
         second.close();
     }
 
-    /** Two containers may have one host name, and the same paths; their files are others. */
+    /** Two containers may have the same host name and paths, but different files. */
     @Test
     void nothingIsProvenWithoutTheVeryFile() throws IOException, InterruptedException {
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
@@ -112,7 +112,7 @@ class ProcessLockTest {
         there.close();
     }
 
-    /** One folder that is seen under two paths has the same locks. */
+    /** A directory that is reachable under two paths has the same locks under both. */
     @Test
     void aFolderUnderAnotherPathProvesAsMuch() throws IOException, InterruptedException {
         Path again = Files.createSymbolicLink(folder.resolve("again"), folder);
@@ -123,7 +123,7 @@ class ProcessLockTest {
         there.close();
     }
 
-    /** Such as a folder that two machines share, whose locks may not reach the other one. */
+    /** For example, two machines share a directory, but its locks may not be visible across machines. */
     @Test
     void nothingIsProvenOnAnotherMachineOrAfterItStartedAgain() throws IOException, InterruptedException {
         Path bootId = Files.writeString(folder.resolve("boot"), "another\n");
