@@ -31,14 +31,14 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The control plane of a simulated cluster beside its API server: the controller-manager (Deployments, ReplicaSets,
- * Jobs, endpoints, node life, budgets, autoscalers), the scheduler and the kubelets. Everything happens in events; a
- * cluster at rest has none but the autoscaler's look every 15 seconds.
+ * The components of a simulated cluster other than its API server: the controller-manager (Deployments, ReplicaSets,
+ * Jobs, endpoints, node lifecycle, disruption budgets, autoscalers), the scheduler and the kubelets. Everything is
+ * event-driven. The only event in an idle cluster is the autoscaler's sync every 15 seconds.
  *
- * <p>The controller-manager can be stopped, continued and restarted like a process; scheduler and kubelets go on
- * meanwhile. Made anew over a server that already has objects, it takes them up.
+ * <p>The controller-manager can be stopped, resumed and restarted like a process, while the scheduler and kubelets keep
+ * running. A new instance picks up the objects that already exist on the server.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Threads: the simulation thread only.
  */
 public final class ControllerManager {
     private static final Duration THINKS = Duration.ofMillis(1);
@@ -54,10 +54,10 @@ public final class ControllerManager {
     private boolean stopped;
 
     /**
-     * Starts everything.
+     * Starts all components.
      *
-     * @param random decides ties of the scheduler and how much pods differ in their start; drawn from three times
-     * @param images how images behave; may be changed later on
+     * @param random breaks scheduler ties and varies pod startup times; three values are drawn
+     * @param images the behaviour of images, which may be changed later
      */
     public ControllerManager(SimulatedApi api, Scheduler time, RandomGenerator random, ImageBehaviours images) {
         this.time = time;
@@ -79,24 +79,24 @@ public final class ControllerManager {
         views.forEach(ControllerCache::relist);
     }
 
-    /** The kubelets, to take nodes down. */
+    /** The kubelets, which can be used to take nodes down. */
     public Kubelet kubelet() {
         return kubelet;
     }
 
-    /** The load on the apps, from which the autoscalers' metrics come; none at the beginning. */
+    /** The load on the apps, from which the autoscalers' metrics are derived. Initially there is no load. */
     public LoadModel load() {
         return load;
     }
 
-    /** What the metrics API answers: the shares that running pods have of {@link #load}. */
+    /** The response of the metrics API: each running pod's share of {@link #load}. */
     public List<GenericKubernetesResource> podMetrics(String namespace) {
         return metrics.list(namespace);
     }
 
     /**
-     * How long the controllers of Deployments and ReplicaSets take from a change they have seen to their sync, asked
-     * anew for each; 1 ms at the beginning.
+     * Sets the delay between an observed change and the sync in the Deployment and ReplicaSet controllers. The supplier
+     * is called for each change. The default is 1 ms.
      */
     public void thinkTime(Supplier<Duration> delay) {
         controllers.stream()
@@ -104,20 +104,20 @@ public final class ControllerManager {
                 .forEach(each -> each.queue().delay(delay));
     }
 
-    /** Sets how long EndpointSlices take to follow a change of pods or Services; 20 ms at the start. */
+    /** Sets how long EndpointSlices take to reflect a change of pods or Services. The default is 20 ms. */
     public void endpointsDelay(Supplier<Duration> delay) {
         controllers.stream().filter(EndpointsController.class::isInstance).forEach(each -> each.queue()
                 .delay(delay));
     }
 
-    /** Stops the process as SIGSTOP does: it sees nothing and does nothing, and forgets nothing. */
+    /** Suspends the controller-manager as SIGSTOP does: it observes and does nothing, but keeps its state. */
     public void stop() {
         stopped = true;
         views.forEach(ControllerCache::stall);
         controllers.forEach(each -> each.queue().stop());
     }
 
-    /** Continues the process: it first acts on what it knew when it was stopped, then sees what it missed. */
+    /** Resumes the controller-manager. It first acts on its stale caches, then receives the events that it missed. */
     public void go() {
         if (!stopped) {
             return;
@@ -128,7 +128,8 @@ public final class ControllerManager {
     }
 
     /**
-     * Kills the process and starts it again: its queues, timers and expectations are lost, its caches are read anew.
+     * Kills and restarts the controller-manager. Its queues, timers and expectations are lost, and its caches are
+     * relisted.
      */
     public void restart() {
         stopped = false;

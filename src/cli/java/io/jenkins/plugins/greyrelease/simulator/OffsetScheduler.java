@@ -4,7 +4,9 @@ import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The same time with another origin: what a user means by "at 2 minutes" counts from the pipeline's start. */
+/**
+ * A view of a scheduler with a different origin, so that a user's "at 2 minutes" counts from the start of the pipeline.
+ */
 public record OffsetScheduler(Scheduler time, Duration origin) implements Scheduler {
 
     @Override

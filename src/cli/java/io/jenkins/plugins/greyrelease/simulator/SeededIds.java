@@ -4,14 +4,14 @@ import io.jenkins.plugins.greyrelease.runtime.Ids;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** Identifiers from a seed: the same run has the same names. */
+/** Generates identifiers from a seed, so that repeated runs use the same names. */
 public final class SeededIds implements Ids {
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz";
     private static final String ALL = LETTERS + "0123456789";
 
     private final RandomGenerator random;
 
-    /** @param random drawn from once */
+    /** @param random supplies the seed; one value is drawn */
     public SeededIds(RandomGenerator random) {
         this.random = new SplittableRandom(random.nextLong());
     }

@@ -21,12 +21,12 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * One simulated cluster, whole: API server, controllers, nodes, and the port to it, whose network can be in trouble.
+ * A complete simulated cluster: API server, controllers, nodes, and a client with injectable network faults.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Threads: the simulation thread only.
  */
 public final class SimulatedCluster {
-    /** Who writes what a user would have written: manifests, edits. */
+    /** The field manager for simulated user writes, such as manifests and edits. */
     public static final String OWNER = "kubectl";
 
     private final ClusterSpec spec;
@@ -35,14 +35,14 @@ public final class SimulatedCluster {
     private final ControllerManager controllers;
     private final FaultyCluster port;
     private final PodLoads loads;
-    /** Deployments that do not have what they want, as {@code namespace/name}; kept up at every change. */
+    /** The Deployments whose rollout is incomplete, as {@code namespace/name}. Updated on every change. */
     private final Set<String> unsettled = new HashSet<>();
 
     /**
-     * Starts it, with its nodes and nothing on them.
+     * Starts the cluster with empty nodes.
      *
-     * @param spec its name and machines
-     * @param random all its chance; drawn from a fixed number of times
+     * @param spec the cluster's name and nodes
+     * @param random the source of all its randomness; a fixed number of values is drawn
      */
     public SimulatedCluster(ClusterSpec spec, Scheduler time, RandomGenerator random) {
         this.spec = spec;
@@ -59,12 +59,11 @@ public final class SimulatedCluster {
         port = new FaultyCluster(new SimulatedClusterPort(server, time, random), time, random);
     }
 
-    /** Its name. */
     public String name() {
         return spec.name();
     }
 
-    /** The server, to look at or to write as somebody else. */
+    /** The API server, for inspecting objects or writing as another client. */
     public ApiServer server() {
         return server;
     }
@@ -79,32 +78,31 @@ public final class SimulatedCluster {
         return images;
     }
 
-    /** How many requests its pods get. */
+    /** The request load on the cluster's pods. */
     public PodLoads loads() {
         return loads;
     }
 
-    /** The port to it and the port's faults. */
+    /** The cluster's client, through which faults can be injected. */
     public FaultyCluster port() {
         return port;
     }
 
-    /** As a member of a fleet. */
     public FleetMember member() {
         return new FleetMember(spec, port);
     }
 
-    /** Creates everything in the manifests, as its owner would. */
+    /** Creates all objects in the manifests, as a user would. */
     public void apply(Manifests manifests) {
         Seeding.create(manifests, server, OWNER);
     }
 
-    /** Whether every Deployment has what it wants: its newest spec seen, all pods of it available. */
+    /** Whether every Deployment's latest spec has been observed and all its pods are available. */
     public boolean settled() {
         return unsettled.isEmpty();
     }
 
-    /** The Deployments that do not, as {@code namespace/name}. */
+    /** The Deployments that are not settled, as {@code namespace/name}. */
     public List<String> unsettled() {
         return unsettled.stream().sorted().toList();
     }

@@ -11,9 +11,9 @@ import java.util.NoSuchElementException;
 import java.util.random.RandomGenerator;
 
 /**
- * Simulated clusters in one virtual time.
+ * A set of simulated clusters that share one virtual clock.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Threads: the simulation thread only.
  */
 public final class SimulatedFleet {
     private final List<SimulatedCluster> clusters;
@@ -21,7 +21,7 @@ public final class SimulatedFleet {
     /**
      * Starts the clusters.
      *
-     * @param random all their chance
+     * @param random the source of all their randomness
      */
     public SimulatedFleet(List<ClusterSpec> specs, VirtualTime time, RandomGenerator random) {
         clusters = specs.stream()
@@ -34,11 +34,7 @@ public final class SimulatedFleet {
         return clusters;
     }
 
-    /**
-     * One cluster.
-     *
-     * @throws NoSuchElementException if there is none of that name
-     */
+    /** @throws NoSuchElementException if there is no cluster with that name */
     public SimulatedCluster cluster(String name) {
         return clusters.stream()
                 .filter(cluster -> cluster.name().equals(name))
@@ -47,15 +43,15 @@ public final class SimulatedFleet {
                         + clusters.stream().map(SimulatedCluster::name).toList()));
     }
 
-    /** As releases see it. */
+    /** The fleet that releases use. */
     public Fleet fleet() {
         return new Fleet(clusters.stream().map(SimulatedCluster::member).toList());
     }
 
     /**
-     * As another user sees it, whose network is never in trouble.
+     * A fleet for another user, whose network has no faults.
      *
-     * @param random all the chance of the user's network
+     * @param random the source of that user's network latencies
      */
     public Fleet fleetOf(String who, Scheduler time, RandomGenerator random) {
         return new Fleet(clusters.stream()
@@ -65,10 +61,10 @@ public final class SimulatedFleet {
     }
 
     /**
-     * Lets time pass until every Deployment has all its pods.
+     * Advances time until every Deployment has all its pods.
      *
-     * @param longest how much virtual time it may take
-     * @return whether they have
+     * @param longest the timeout in virtual time
+     * @return whether all Deployments settled in time
      */
     public boolean settle(VirtualTime time, Duration longest) {
         return time.runUntil(

@@ -9,14 +9,14 @@ import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
 
 /**
- * Virtual time: a queue of events ordered by (time, order of arrival), so that the same inputs give the same run. Time
- * jumps from event to event; nothing waits.
+ * Virtual time: a queue of events ordered by due time and then by submission, so that the same inputs give the same
+ * run. The clock jumps from event to event without waiting.
  *
- * <p>Not thread-safe: everything of one simulation happens on the thread that calls {@link #runUntil}.
+ * <p>Not thread-safe: a simulation runs entirely on the thread that calls {@link #runUntil}.
  */
 public final class VirtualTime implements Scheduler {
 
-    /** Where the virtual clock begins; a fixed day, so that reports of one seed are equal. */
+    /** The start of the virtual clock. It is fixed, so that the same seed gives identical reports. */
     public static final Instant EPOCH = Instant.parse("2026-01-05T08:00:00Z");
 
     private final Instant begin;
@@ -30,7 +30,7 @@ public final class VirtualTime implements Scheduler {
         this(EPOCH);
     }
 
-    /** @param begin where the clock begins, for simulations that programs with other clocks look at */
+    /** @param begin the start time, for simulations that are accessed by programs with a real clock */
     public VirtualTime(Instant begin) {
         this.begin = begin;
     }
@@ -57,7 +57,7 @@ public final class VirtualTime implements Scheduler {
         return event;
     }
 
-    /** Runs {@code check} after every event: where invariants are watched. Replaces an earlier one. */
+    /** Runs {@code check} after every event, to verify invariants. Replaces any earlier check. */
     public void afterEach(Runnable check) {
         afterEach = check;
     }
@@ -68,9 +68,9 @@ public final class VirtualTime implements Scheduler {
     }
 
     /**
-     * Runs events until {@code done}, no event is left, or virtual time would pass {@code limit} since the beginning.
+     * Runs events until {@code done} is true, no event is left, or the elapsed virtual time would exceed {@code limit}.
      *
-     * @return whether {@code done} holds
+     * @return whether {@code done} is true
      */
     public boolean runUntil(BooleanSupplier done, Duration limit) {
         while (!done.getAsBoolean()) {

@@ -1,2 +1,2 @@
-/** A simulated Kubernetes cluster, whole, in virtual time. */
+/** A complete simulated Kubernetes cluster that runs in virtual time. */
 package io.jenkins.plugins.greyrelease.simulator;

@@ -2,26 +2,28 @@ package io.jenkins.plugins.greyrelease.simulator.apiserver;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
-/** A webhook: sees every create and update (not of status) after the defaults, may change or refuse the object. */
+/**
+ * An admission webhook. It is called after defaulting for every create and update, except status updates, and may
+ * mutate or reject the object.
+ */
 @FunctionalInterface
 public interface AdmissionWebhook {
 
     /**
-     * Judges one write.
+     * Reviews one write.
      *
-     * @param who the writer
+     * @param who the user who writes
      * @param before null for a new object
-     * @param after what is to be stored
-     * @return {@code after}, or a changed copy of it of the same class
-     * @throws Denied to refuse
+     * @param after the object to store
+     * @return {@code after}, or a modified copy of the same class
+     * @throws Denied to reject the write
      */
     HasMetadata admit(String who, HasMetadata before, HasMetadata after);
 
-    /** A refusal; the writer gets 403 with this message. */
+    /** Rejects a write. The client gets a 403 with this message. */
     final class Denied extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        /** Says why. */
         public Denied(String why) {
             super(why);
         }

@@ -30,10 +30,10 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * An API server in memory that keeps Kubernetes' rules. Calls are answered at once; caches, watches' latency and the
- * garbage collector follow in virtual time.
+ * An in-memory API server with Kubernetes semantics. Calls return immediately. Caches, watch events and garbage
+ * collection follow later in virtual time.
  *
- * <p>Not thread-safe: everything happens on the thread of the simulation.
+ * <p>Not thread-safe: use only on the simulation thread.
  */
 public final class ApiServer implements SimulatedApi {
     private static final String DEFAULT_NAMESPACE = "default";
@@ -52,9 +52,9 @@ public final class ApiServer implements SimulatedApi {
     private EvictionPolicy evictions = EvictionPolicy.ALLOW_ALL;
 
     /**
-     * An empty cluster.
+     * Creates an empty cluster.
      *
-     * @param random decides UIDs and generated names; drawn from once
+     * @param random seeds UIDs and generated names; one value is drawn
      */
     public ApiServer(String cluster, Scheduler time, RandomGenerator random) {
         this.cluster = cluster;
@@ -83,7 +83,10 @@ public final class ApiServer implements SimulatedApi {
                 : ledger.store().list(kind, namespace, selector);
     }
 
-    /** As {@link #list}, with the version from which a watch goes on. A null selector matches everything. */
+    /**
+     * Like {@link #list}, but includes the resourceVersion from which to start a watch. A null selector matches
+     * everything.
+     */
     public <T extends HasMetadata> Listing<T> listing(Kind<T> kind, String namespace, LabelSelector selector) {
         if (kind.equals(Kind.POD_METRICS) && metrics != null) {
             return metrics.listing(kind, namespace, selector);
@@ -91,7 +94,7 @@ public final class ApiServer implements SimulatedApi {
         return new Listing<>(list(kind, namespace, selector), Long.toString(ledger.version()));
     }
 
-    /** Where logs come from; until then there are none. */
+    /** Sets the source of pod logs. By default there are none. */
     public void podLogs(PodLogs source) {
         logs = source;
     }
@@ -103,7 +106,8 @@ public final class ApiServer implements SimulatedApi {
     }
 
     /**
-     * A command in a container. A simulated container runs no programs: each command succeeds and writes nothing.
+     * Executes a command in a container. Simulated containers run no programs, so every command succeeds without
+     * output.
      */
     PodCommand.Result exec(PodCommand command) {
         Pod pod = get(Kind.POD, command.namespace(), command.pod());
@@ -124,19 +128,19 @@ public final class ApiServer implements SimulatedApi {
         return new PodCommand.Result(0, "", "", false);
     }
 
-    /** What pods answer to requests, from now on; until then none does. */
+    /** Sets how pods respond to requests. By default no pod responds. */
     public void podAnswers(Function<PodRequest, Optional<String>> redirects) {
         podAnswers = redirects;
     }
 
-    /** Where a pod redirects a request to. */
+    /** Returns the location to which a pod redirects a request. */
     String redirect(PodRequest asked) {
         get(Kind.POD, asked.namespace(), asked.pod());
         return podAnswers.apply(asked).orElseThrow(() -> request("", "ask", Kind.POD, asked.namespace(), asked.pod())
                 .refuse(Reason.SERVER_ERROR, 503, "no redirect"));
     }
 
-    /** What the metrics API answers, from now on; until then there is no metrics server. */
+    /** Sets the source of the metrics API. By default there is no metrics server. */
     public void podMetrics(PodMetricsSource source) {
         metrics = source;
     }
@@ -146,7 +150,7 @@ public final class ApiServer implements SimulatedApi {
         return create(who, kind, object, WriteOptions.FOR_REAL);
     }
 
-    /** As {@link #create(String, Kind, HasMetadata)}; a dry run checks everything and stores nothing. */
+    /** Like {@link #create(String, Kind, HasMetadata)}. A dry run validates everything and stores nothing. */
     public <T extends HasMetadata> T create(String who, Kind<T> kind, T object, WriteOptions options) {
         if (Rbac.isQuestion(kind)) {
             return rbac.review(request(who, "create", kind, object), kind, object);
@@ -159,7 +163,7 @@ public final class ApiServer implements SimulatedApi {
         return update(who, kind, object, WriteOptions.FOR_REAL);
     }
 
-    /** As {@link #update(String, Kind, HasMetadata)}; a dry run checks everything and stores nothing. */
+    /** Like {@link #update(String, Kind, HasMetadata)}. A dry run validates everything and stores nothing. */
     public <T extends HasMetadata> T update(String who, Kind<T> kind, T object, WriteOptions options) {
         return writer.update(request(who, "update", kind, object), kind, object, options.dryRun());
     }
@@ -179,10 +183,10 @@ public final class ApiServer implements SimulatedApi {
         return patch(new Target<>(who, kind, namespace, name), patch, WriteOptions.FOR_REAL);
     }
 
-    /** One object and who wants to write it. */
+    /** Identifies an object and the user who writes it. */
     public record Target<T extends HasMetadata>(String who, Kind<T> kind, String namespace, String name) {}
 
-    /** As {@link #patch(String, Kind, String, String, Patch)}; a dry run checks everything and stores nothing. */
+    /** Like {@link #patch(String, Kind, String, String, Patch)}. A dry run validates everything and stores nothing. */
     public <T extends HasMetadata> T patch(Target<T> target, Patch patch, WriteOptions options) {
         ApiRequest request = request(target.who(), "patch", target.kind(), target.namespace(), target.name());
         T current = writer.current(request, target.kind());
@@ -221,11 +225,12 @@ public final class ApiServer implements SimulatedApi {
     }
 
     /**
-     * Opens a watch; the listener hears at once what happened since {@code resourceVersion}, then every change as it is
-     * stored.
+     * Opens a watch. The listener immediately receives the changes since {@code resourceVersion}, then every change as
+     * it is stored.
      *
-     * @param resourceVersion null, empty or {@code 0}: the present objects come first, as added
-     * @throws io.jenkins.plugins.greyrelease.kube.KubeException EXPIRED if the past is no longer known that far back
+     * @param resourceVersion if null, empty or {@code 0}, the existing objects are sent first as ADDED events
+     * @throws io.jenkins.plugins.greyrelease.kube.KubeException EXPIRED if the version is older than the retained
+     *     history
      */
     public <T extends HasMetadata> Watch watch(
             Kind<T> kind, String namespace, LabelSelector selector, String resourceVersion, WatchListener<T> listener) {
@@ -238,68 +243,72 @@ public final class ApiServer implements SimulatedApi {
         return caches.informer(kind);
     }
 
-    /** The controllers' caches: their lags, to be set. */
+    /** The controllers' caches, whose lag can be configured. */
     public InformerCaches caches() {
         return caches;
     }
 
-    /** The garbage collector, to be slowed and stalled. */
+    /** The garbage collector, which can be slowed or stalled. */
     public GarbageCollector collector() {
         return collector;
     }
 
-    /** Hears every change as it is stored; for traces and invariants. */
+    /** Registers an observer of every stored change, for traces and invariants. */
     public void observe(StoredChange.Observer observer) {
         ledger.observe(observer);
     }
 
-    /** Adds a webhook; they are asked in this order. */
+    /** Adds a webhook. Webhooks are called in the order in which they were added. */
     public void webhook(AdmissionWebhook webhook) {
         writer.webhook(webhook);
     }
 
-    /** What is forbidden to whom. */
     public Rbac rbac() {
         return rbac;
     }
 
-    /** The namespaces there are; creates elsewhere are refused. Until called, every namespace is there. */
+    /**
+     * Sets the existing namespaces. Creating an object in any other namespace fails. By default every namespace exists.
+     */
     public void namespaces(Set<String> known) {
         writer.namespaces(known);
     }
 
-    /** Whether autoscalers may have a tolerance of their own, as at the beginning; older clusters leave it out. */
+    /** Sets whether the per-HPA tolerance field is supported, which is the default. Older clusters drop the field. */
     public void hpaTolerance(boolean known) {
         writer.tolerances().known(known);
     }
 
-    /** Who decides on evictions; at the beginning all are allowed. */
+    /** Sets the eviction policy. By default all evictions are allowed. */
     public void evictions(EvictionPolicy policy) {
         evictions = policy;
     }
 
-    /** How often a watch hears a bookmark, one minute at the beginning; zero for never. */
+    /** Sets the interval of watch bookmarks. The default is one minute, and zero disables them. */
     public void bookmarkEvery(Duration interval) {
         watches.bookmarkEvery(interval);
     }
 
-    /** How many changes of each kind are kept for watches; 2000 at the beginning. */
+    /** Sets how many changes of each kind are retained for watches. The default is 2000. */
     public void historyWindow(int changes) {
         ledger.window(changes);
     }
 
-    /** Forgets the past, so that watches from older versions expire. */
+    /** Discards the change history, so that watches from older versions expire. */
     public void compact() {
         ledger.compact();
     }
 
-    /** As below, for an object that is to be written. */
+    /** Authorizes a write of the given object. */
     void authorize(String who, String verb, Kind<?> kind, HasMetadata object) {
         ApiRequest request = request(who, verb, kind, object);
         authorize(who, verb, "", kind, request.namespace(), request.name());
     }
 
-    /** Refuses what {@link #rbac} forbids, and only then what is not served; the port asks this before each call. */
+    /**
+     * Rejects a call that {@link #rbac} forbids, and then a call for a kind that is not served. The client runs this
+     * before each call.
+     */
     void authorize(String who, String verb, String subresource, Kind<?> kind, String namespace, String name) {
         if (!Rbac.isQuestion(kind)) {
             ApiRequest request = request(who, verb, kind, namespace, name);

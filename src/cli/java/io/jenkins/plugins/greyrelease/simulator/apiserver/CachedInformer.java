@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One kind's cache: applies the server's changes in their order, each when its lag has passed. */
+/** The informer cache of one kind. Applies the server's changes in order, each after its lag. */
 final class CachedInformer<T extends HasMetadata> implements Informer<T> {
 
     private record Due<T extends HasMetadata>(Duration at, StoredChange<T> change) {}
@@ -20,7 +20,10 @@ final class CachedInformer<T extends HasMetadata> implements Informer<T> {
     private final Kind<T> kind;
     private final Scheduler time;
     private final NamedObjects<T> objects = new NamedObjects<>();
-    /** Lists handed out since the last change of the namespace; controllers list far more often than things change. */
+    /**
+     * Caches each namespace's list until the namespace changes, because controllers list far more often than objects
+     * change.
+     */
     private final Map<String, List<T>> lists = new HashMap<>();
 
     private final Deque<Due<T>> coming = new ArrayDeque<>();
@@ -64,7 +67,7 @@ final class CachedInformer<T extends HasMetadata> implements Informer<T> {
         arm();
     }
 
-    /** A change that will be seen after {@code lag}, but never before an earlier one. */
+    /** Queues a change to be applied after {@code lag}, but never before an earlier change. */
     void expect(StoredChange<?> change, Duration lag) {
         @SuppressWarnings("unchecked")
         StoredChange<T> mine = (StoredChange<T>) change;

@@ -9,7 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Stores changes in one order, numbers them and tells everybody; keeps a window of the past for watches. */
+/**
+ * Stores changes in a total order, assigns resourceVersions and notifies observers. Retains a window of history for
+ * watches.
+ */
 final class ChangeLog {
 
     private static final int FIRST_VERSION = 1000;
@@ -54,19 +57,19 @@ final class ChangeLog {
         tell(new StoredChange<>(version, who, "delete", kind, last, null));
     }
 
-    /** How many changes of each kind a watch can go back. */
+    /** Sets how many changes of each kind are retained for watches. */
     void window(int changes) {
         window = changes;
         pasts.values().forEach(this::trim);
     }
 
-    /** Forgets the past: every older watch expires. */
+    /** Discards the history, so that every watch from an older version expires. */
     void compact() {
         compacted = version;
         pasts.values().forEach(past -> past.changes.clear());
     }
 
-    /** The changes of a kind after {@code since}, or null if they are no longer known. */
+    /** The changes of a kind after {@code since}, or null if they are no longer retained. */
     <T extends HasMetadata> List<StoredChange<T>> since(Kind<T> kind, long since) {
         Past past = pasts.get(kind);
         if (since < compacted || past != null && since < past.lost) {

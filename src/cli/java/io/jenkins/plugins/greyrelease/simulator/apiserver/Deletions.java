@@ -13,13 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Carries out deletes: preconditions, finalizers, and for pods the grace that the kubelet ends. */
+/** Implements deletion, including preconditions, finalizers, and the grace period of pods, which the kubelet ends. */
 final class Deletions {
 
-    /** Set for {@link Propagation#ORPHAN}; the garbage collector takes it off. */
+    /** The finalizer for {@link Propagation#ORPHAN}. The garbage collector removes it. */
     static final String ORPHAN = "orphan";
 
-    /** Set for {@link Propagation#FOREGROUND}; the garbage collector takes it off. */
+    /** The finalizer for {@link Propagation#FOREGROUND}. The garbage collector removes it. */
     static final String FOREGROUND = "foregroundDeletion";
 
     private final ChangeLog ledger;
@@ -75,7 +75,7 @@ final class Deletions {
                 });
     }
 
-    /** Seconds until a pod must be gone; zero for all else, for pods that run nowhere and for those that have ended. */
+    /** A pod's grace period in seconds. Zero for unscheduled pods, terminated pods and all other kinds. */
     private static long grace(HasMetadata current, DeleteOptions options) {
         if (!(current instanceof Pod pod)) {
             return 0;

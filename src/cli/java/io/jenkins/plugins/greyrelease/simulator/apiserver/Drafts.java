@@ -8,8 +8,8 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 
 /**
- * A draft is a shallow copy of an object with its own metadata; it may be changed in place until it is stored. Every
- * write makes one, so the kinds that are written most are copied without reflection.
+ * Creates drafts. A draft is a shallow copy of an object with its own metadata, and may be modified in place until it
+ * is stored. Every write creates one, so the most frequently written kinds are copied without reflection.
  */
 final class Drafts {
     private Drafts() {}
@@ -18,7 +18,7 @@ final class Drafts {
         return of(object, copy(object.getMetadata()));
     }
 
-    /** @param meta that nobody else has */
+    /** @param meta metadata that is not shared with any other object */
     @SuppressWarnings("unchecked")
     static <T extends HasMetadata> T of(T object, ObjectMeta meta) {
         if (object instanceof Pod pod) {

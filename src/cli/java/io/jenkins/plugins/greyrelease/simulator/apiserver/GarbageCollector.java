@@ -17,12 +17,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Deletes what has lost its owners, and ends foreground and orphaning deletes; later than the delete itself, and as
- * late as a test wants.
+ * Deletes objects whose owners are gone, and completes foreground and orphan deletions. Runs asynchronously, with a
+ * delay that tests can configure.
  */
 public final class GarbageCollector {
 
-    /** The writer's name. */
+    /** The collector's user name. */
     public static final String WHO = "generic-garbage-collector";
 
     private static final Duration USUAL = Duration.ofMillis(50);
@@ -31,7 +31,7 @@ public final class GarbageCollector {
     private final SimulatedApi api;
     private final ObjectStore store;
     private final Scheduler time;
-    /** UIDs to look at, in the order in which they were noticed. */
+    /** The UIDs to process, in the order in which they were queued. */
     private final Set<String> noticed = new LinkedHashSet<>();
 
     private Supplier<Duration> delay = () -> USUAL;
@@ -44,17 +44,17 @@ public final class GarbageCollector {
         ledger.observe(this::stored);
     }
 
-    /** Asked for each object it has to look at: how long until it does; 50 ms at the beginning. */
+    /** Sets the delay before an object is processed. The supplier is called for each object. The default is 50 ms. */
     public void delay(Supplier<Duration> newDelay) {
         delay = newDelay;
     }
 
-    /** Stops the collector; it goes on noticing. */
+    /** Pauses the collector. Objects are still queued. */
     public void stall() {
         stalled = true;
     }
 
-    /** Lets it go on with everything it noticed. */
+    /** Resumes the collector, which then processes all queued objects. */
     public void resume() {
         stalled = false;
         List.copyOf(noticed).forEach(this::schedule);
@@ -117,7 +117,7 @@ public final class GarbageCollector {
         try {
             handle(entry);
         } catch (KubeException e) {
-            // Refused by an admission hook, as can happen to the real one: it tries again for ever.
+            // Rejected by an admission webhook. Retry indefinitely, as the real collector does.
             noticed.add(uid);
             time.after(RETRY, () -> look(uid));
         }
@@ -133,7 +133,7 @@ public final class GarbageCollector {
         }
     }
 
-    /** First the dependents lose this owner, then, at a second look, the owner its finalizer. */
+    /** Removes the owner reference from the dependents, and then, in a second pass, the finalizer from the owner. */
     private <T extends HasMetadata> void orphan(ObjectStore.Entry<T> owner) {
         List<ObjectStore.Entry<?>> dependents = store.dependents(owner.uid());
         if (dependents.isEmpty()) {
@@ -202,7 +202,7 @@ public final class GarbageCollector {
         api.update(WHO, entry.kind(), ObjectShape.with(entry.object(), "metadata", meta));
     }
 
-    /** The owner, null if there is none of this UID that could own the object. */
+    /** The owner, or null if no object with this UID can own the given object. */
     private HasMetadata owner(HasMetadata object, OwnerReference reference) {
         ObjectStore.Entry<?> owner = store.withUid(reference.getUid());
         if (owner == null

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The shared informers of one cluster's controllers, and how far behind the server they are: each kind has an age of
- * its own, so that a controller can see new Deployments beside old ReplicaSets. Within a kind the order stays.
+ * The shared informers of one cluster's controllers, and their lag behind the server. Each kind has its own lag, so a
+ * controller can see new Deployments together with stale ReplicaSets. Order is preserved within a kind.
  */
 public final class InformerCaches {
 
@@ -28,17 +28,17 @@ public final class InformerCaches {
         ledger.observe(this::stored);
     }
 
-    /** Asked once for every change: how long until the caches of this kind have it. */
+    /** Sets the lag of this kind's cache. The supplier is called once for every change. */
     public void lag(Kind<?> kind, Supplier<Duration> lag) {
         lags.put(kind, lag);
     }
 
-    /** The lag of the kinds without one of their own; 2 ms at the beginning. */
+    /** Sets the lag of kinds that have no specific lag. The default is 2 ms. */
     public void lag(Supplier<Duration> lag) {
         usualLag = lag;
     }
 
-    /** Stops the cache of this kind where it is. */
+    /** Freezes the cache of this kind. */
     public void stall(Kind<?> kind) {
         informer(kind).stall();
     }

@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
- * RFC 6902 as the API server's library has it. It differs from the RFC: {@code replace} also adds a key that an object
- * does not have, {@code test} takes a missing key for null, and negative positions count from the end.
+ * JSON Patch (RFC 6902) as the API server's library implements it. It deviates from the RFC: {@code replace} adds a
+ * missing key, {@code test} treats a missing key as null, and negative indexes count from the end.
  */
 final class JsonPatches {
 
-    /** An operation that cannot be done. */
+    /** Thrown if an operation cannot be applied. */
     static final class Failed extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -20,7 +20,7 @@ final class JsonPatches {
         }
     }
 
-    /** The list or object that a path ends in, and the last part of the path. */
+    /** A resolved path: the containing array or object, and the last path segment. */
     private record Spot(JsonNode in, String member, String path) {
 
         JsonNode value() {
@@ -75,7 +75,7 @@ final class JsonPatches {
 
     private JsonPatches() {}
 
-    /** Changes the document; what is returned is another one if the patch replaces it whole. */
+    /** Modifies the document in place. Returns a different node if the patch replaces the whole document. */
     static JsonNode apply(JsonNode document, JsonNode patch) {
         JsonNode result = document;
         for (JsonNode each : patch) {
@@ -123,7 +123,7 @@ final class JsonPatches {
         }
     }
 
-    /** Whatever the size of the Java numbers on either side. */
+    /** Compares two values, ignoring which Java type represents a number. */
     private static boolean same(JsonNode one, JsonNode other) {
         return one.equals(
                 (a, b) -> a.getNodeType() == b.getNodeType() && a.asText().equals(b.asText()) ? 0 : 1, other);

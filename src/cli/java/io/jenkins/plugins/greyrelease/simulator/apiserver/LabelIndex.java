@@ -10,10 +10,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Names of objects by kind, namespace and label, so that a list by selector need not walk over the namespace. */
+/** Indexes object names by kind, namespace and label, so that a list by selector need not scan the namespace. */
 final class LabelIndex {
     private record Label(Kind<?> kind, String namespace, String name, String value) {
-        // Those of a record are slow until Java's second compiler has seen them.
+        // Hand-written, because a record's generated equals and hashCode are slow until the C2 compiler has compiled
+        // them.
         @Override
         public boolean equals(Object other) {
             return other instanceof Label label
@@ -30,10 +31,13 @@ final class LabelIndex {
         }
     }
 
-    /** Only looked up in. */
+    /** Used only for lookups, so the iteration order is irrelevant. */
     private final Map<Label, Set<String>> names = new HashMap<>();
 
-    /** Notes the labels that differ; {@code before} is null for a new object, {@code after} for one that is gone. */
+    /**
+     * Updates the index for changed labels. {@code before} is null for a new object, and {@code after} is null for a
+     * deleted one.
+     */
     void change(Kind<?> kind, String namespace, HasMetadata before, HasMetadata after) {
         String name = (before == null ? after : before).getMetadata().getName();
         Map<String, String> had = labels(before);
@@ -56,7 +60,10 @@ final class LabelIndex {
         });
     }
 
-    /** In order, all that the selector matches, and perhaps others; null if the selector demands no label's value. */
+    /**
+     * A sorted superset of the names that the selector matches, or null if the selector requires no specific label
+     * value.
+     */
     Set<String> candidates(Kind<?> kind, String namespace, LabelSelector selector) {
         Set<String> fewest = null;
         if (selector.getMatchLabels() != null) {

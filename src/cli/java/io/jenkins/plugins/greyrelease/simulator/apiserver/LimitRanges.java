@@ -18,12 +18,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What a namespace's LimitRanges fill in and what they forbid. */
+/** Applies the defaults and constraints of a namespace's LimitRanges. */
 final class LimitRanges {
 
     private LimitRanges() {}
 
-    /** The pod with the defaults of containers that say nothing themselves. */
+    /** Returns the pod with default requests and limits where its containers specify none. */
     static Pod defaulted(List<LimitRange> ranges, Pod pod) {
         Map<String, Quantity> requests = new TreeMap<>();
         Map<String, Quantity> limits = new TreeMap<>();
@@ -61,7 +61,7 @@ final class LimitRanges {
         return all;
     }
 
-    /** Refuses a pod that takes less or more than it may. */
+    /** Rejects a pod whose resources are outside the allowed range. */
     static void check(ApiRequest request, List<LimitRange> ranges, Pod pod) {
         List<String> problems = new ArrayList<>();
         items(ranges, "Container").forEach(item -> Stream.concat(
@@ -75,7 +75,7 @@ final class LimitRanges {
         refuse(request, problems);
     }
 
-    /** Refuses a claim for less or more storage than it may have. */
+    /** Rejects a claim whose storage request is outside the allowed range. */
     static void check(ApiRequest request, List<LimitRange> ranges, PersistentVolumeClaim claim) {
         List<String> problems = new ArrayList<>();
         Map<String, BigDecimal> asked =

@@ -13,7 +13,9 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.regex.Pattern;
 
-/** Times with microseconds, as leases have them: the server takes and gives exactly six digits. */
+/**
+ * Serializes MicroTime timestamps, as used in Leases. The API server accepts and returns exactly six fractional digits.
+ */
 final class MicroTimes {
 
     static final String FORMAT = "2006-01-02T15:04:05.000000Z07:00";

@@ -17,13 +17,13 @@ final class NamedObjects<T> {
 
     private final Map<String, Namespace<T>> namespaces = new HashMap<>();
 
-    /** Null if it is not there. */
+    /** Returns null if the object does not exist. */
     T get(String namespace, String name) {
         Namespace<T> there = namespaces.get(namespace);
         return there == null ? null : there.objects().get(name);
     }
 
-    /** Returns the object that it replaces, or null. */
+    /** Returns the replaced object, or null. */
     T put(String namespace, String name, T object) {
         Namespace<T> there =
                 namespaces.computeIfAbsent(namespace, first -> new Namespace<>(new HashMap<>(), new TreeSet<>()));
@@ -34,13 +34,13 @@ final class NamedObjects<T> {
         return before;
     }
 
-    /** Returns the object, or null if it was not there. */
+    /** Returns the removed object, or null if it did not exist. */
     T remove(String namespace, String name) {
         Namespace<T> there = namespaces.get(namespace);
         return there != null && there.names().remove(name) ? there.objects().remove(name) : null;
     }
 
-    /** By namespace and name; null for all namespaces. The list is the caller's. */
+    /** Returns a new list, sorted by namespace and name. A null namespace means all namespaces. */
     List<T> list(String namespace) {
         List<T> found = new ArrayList<>();
         if (namespace == null) {

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** What the server, not the writer, decides about an object's metadata. */
+/** Maintains the metadata fields that the API server controls. */
 final class ObjectMetadata {
 
-    /** The kinds whose {@code metadata.generation} counts the changes of their spec; the others have none. */
+    /** The kinds whose {@code metadata.generation} counts changes to their spec. Other kinds have no generation. */
     private static final Set<String> COUNTED = Set.of(
             "Deployment",
             "ReplicaSet",
@@ -38,7 +38,10 @@ final class ObjectMetadata {
         return COUNTED.contains(object.getKind());
     }
 
-    /** Whether annotations raise the generation: a Deployment's do, since its controller copies them to ReplicaSets. */
+    /**
+     * Whether an annotation change increments the generation. This applies to Deployments, because their controller
+     * copies annotations to ReplicaSets.
+     */
     static boolean annotationsCount(HasMetadata before, HasMetadata after) {
         return after instanceof Deployment
                 && !Objects.equals(
@@ -46,7 +49,7 @@ final class ObjectMetadata {
                         after.getMetadata().getAnnotations());
     }
 
-    /** The metadata of a fresh object. */
+    /** Builds the metadata of a new object. */
     static ObjectMeta fresh(HasMetadata object, ApiRequest request, String uid, String now) {
         ObjectMeta given = object.getMetadata();
         ObjectMeta meta = withoutNulls(given == null ? new ObjectMeta() : Drafts.copy(given));
@@ -63,7 +66,7 @@ final class ObjectMetadata {
         return meta;
     }
 
-    /** What a writer may change: labels, annotations, owners and finalizers; all else stays. */
+    /** Applies the metadata that a client may change: labels, annotations, owner references and finalizers. */
     static ObjectMeta changed(ObjectMeta current, ObjectMeta wanted) {
         ObjectMeta meta = Drafts.copy(current);
         meta.setLabels(wanted.getLabels());
@@ -78,7 +81,10 @@ final class ObjectMetadata {
         draft.getMetadata().setGeneration(draft.getMetadata().getGeneration() + 1);
     }
 
-    /** Notes the writer in a draft: one entry per manager and subresource, the last writer last. */
+    /**
+     * Records the writer in a draft's managedFields, with one entry per manager and subresource and the latest writer
+     * last.
+     */
     static void sign(HasMetadata object, String who, String subresource, String now) {
         ObjectMeta meta = object.getMetadata();
         List<ManagedFieldsEntry> entries = new ArrayList<>();
@@ -96,7 +102,7 @@ final class ObjectMetadata {
         return entry.getSubresource() == null ? "" : entry.getSubresource();
     }
 
-    /** Changes the metadata of a draft in place. */
+    /** Replaces null collections in a draft's metadata with empty ones, in place. */
     private static ObjectMeta withoutNulls(ObjectMeta meta) {
         meta.setLabels(meta.getLabels() == null ? Map.of() : meta.getLabels());
         meta.setAnnotations(meta.getAnnotations() == null ? Map.of() : meta.getAnnotations());

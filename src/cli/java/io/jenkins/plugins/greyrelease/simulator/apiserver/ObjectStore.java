@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The objects of one cluster, by kind, namespace and name, by UID and by owner. */
+/** The objects of one cluster, indexed by kind, namespace and name, by UID, and by owner. */
 final class ObjectStore {
 
     /** An object and its kind. */
@@ -31,17 +31,19 @@ final class ObjectStore {
     private final Map<String, Entry<?>> byUid = new HashMap<>();
     private final Map<String, Set<String>> byOwner = new HashMap<>();
 
-    /** The object, null if it is not there. */
+    /** Returns null if the object does not exist. */
     <T extends HasMetadata> T find(Kind<T> kind, String namespace, String name) {
         return of(kind).get(kind.namespaced() && namespace != null ? namespace : "", name);
     }
 
-    /** By namespace and name; null for all namespaces. */
+    /** Lists objects, sorted by namespace and name. A null namespace means all namespaces. */
     <T extends HasMetadata> List<T> list(Kind<T> kind, String namespace) {
         return of(kind).list(kind.namespaced() ? namespace : null);
     }
 
-    /** By namespace and name, those that the selector matches; null for all namespaces. */
+    /**
+     * Lists the objects that match the selector, sorted by namespace and name. A null namespace means all namespaces.
+     */
     <T extends HasMetadata> List<T> list(Kind<T> kind, String namespace, LabelSelector selector) {
         Set<String> names = kind.namespaced() && namespace == null
                 ? null
@@ -54,19 +56,19 @@ final class ObjectStore {
                 .collect(Collectors.toList());
     }
 
-    /** The object with this UID, null if there is none. */
+    /** The object with this UID, or null if there is none. */
     Entry<?> withUid(String uid) {
         return byUid.get(uid);
     }
 
-    /** The objects that name this UID as an owner, in the order in which they began to. */
+    /** The objects that have this UID as an owner, in the order in which they got the owner reference. */
     List<Entry<?>> dependents(String ownerUid) {
         List<Entry<?>> result = new ArrayList<>();
         byOwner.getOrDefault(ownerUid, Set.of()).forEach(uid -> result.add(byUid.get(uid)));
         return result;
     }
 
-    /** Returns the object that it replaces, or null. */
+    /** Returns the replaced object, or null. */
     <T extends HasMetadata> T put(Kind<T> kind, T object) {
         T before = of(kind).put(namespaceOf(kind, object), object.getMetadata().getName(), object);
         boolean relabelled = before == null

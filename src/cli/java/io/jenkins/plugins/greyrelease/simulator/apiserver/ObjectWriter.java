@@ -24,10 +24,13 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
-/** Carries out creates and updates on a {@linkplain Drafts draft}: defaults, admission, validation, then the ledger. */
+/**
+ * Implements creates and updates. A {@linkplain Drafts draft} passes through defaulting, admission and validation, and
+ * is then stored in the change log.
+ */
 final class ObjectWriter {
 
-    /** The letters of generated names: no vowels, so that no words appear. */
+    /** The alphabet of generated names. It has no vowels, to avoid forming words. */
     private static final String LETTERS = "bcdfghjklmnpqrstvwxz2456789";
 
     private static final int SUFFIX = 5;
@@ -60,7 +63,7 @@ final class ObjectWriter {
         namespaces = Set.copyOf(known);
     }
 
-    /** The virtual time as timestamps have it. */
+    /** The current virtual time as an API timestamp. */
     String now() {
         return ApiTimes.text(time.now());
     }
@@ -82,7 +85,7 @@ final class ObjectWriter {
         return dryRun ? draft : ledger.put(request.who(), "create", kind, draft);
     }
 
-    /** Replaces all but the status. */
+    /** Replaces everything except the status. */
     <T extends HasMetadata> T update(ApiRequest request, Kind<T> kind, T wanted, boolean dryRun) {
         T current = current(request, kind);
         ObjectMeta given = wanted.getMetadata();
@@ -112,7 +115,10 @@ final class ObjectWriter {
         return ledger.put(request.who(), request.verb(), kind, draft);
     }
 
-    /** Replaces the status; of a Deployment the annotations too, where its controller keeps the revision. */
+    /**
+     * Replaces the status. For a Deployment this also replaces the annotations, where its controller stores the
+     * revision.
+     */
     <T extends HasMetadata> T status(ApiRequest request, Kind<T> kind, T wanted) {
         T current = current(request, kind);
         if (!ObjectShape.has(kind.type(), "status")) {
@@ -136,7 +142,7 @@ final class ObjectWriter {
         return ledger.put(request.who(), "status", kind, draft);
     }
 
-    /** The binding subresource: sets the node, and asks neither defaults nor the webhooks for pods. */
+    /** The binding subresource. Sets the node, bypassing defaulting and the pod webhooks. */
     Pod bind(ApiRequest request, String node) {
         Pod current = current(request, Kind.POD);
         String bound = current.getSpec().getNodeName();
@@ -156,7 +162,7 @@ final class ObjectWriter {
         return current;
     }
 
-    /** Whether nothing holds the object any longer, although it is still there. */
+    /** Whether the object is being deleted and no finalizer or grace period remains. */
     static boolean finished(HasMetadata object) {
         ObjectMeta meta = object.getMetadata();
         Long grace = meta.getDeletionGracePeriodSeconds();
@@ -189,10 +195,10 @@ final class ObjectWriter {
         }
         @SuppressWarnings("unchecked")
         T changed = (T) ApiDefaults.of(admitted);
-        return Drafts.of(changed); // the webhook may keep what it returned
+        return Drafts.of(changed); // the webhook may retain its result
     }
 
-    /** A writer's status of a new object is dropped; nodes bring theirs, as a kubelet that registers does. */
+    /** Drops the client's status from a new object. Nodes keep theirs, because a kubelet sends it on registration. */
     private static void freshStatus(HasMetadata draft) {
         if (draft instanceof Pod pod) {
             pod.setStatus(new PodStatus());

@@ -14,7 +14,10 @@ import io.jenkins.plugins.greyrelease.manifest.StrategicMerge;
 import io.jenkins.plugins.greyrelease.simulator.validation.ApiRequest;
 import java.util.Map;
 
-/** Applies patches. A guard is a {@code resourceVersion} in the patch, or a {@code test} in a JSON patch. */
+/**
+ * Applies patches. A patch can be made conditional with a {@code resourceVersion}, or with a {@code test} operation in
+ * a JSON patch.
+ */
 final class Patches {
 
     private static final int MOST_OPERATIONS = 10_000;
@@ -22,9 +25,9 @@ final class Patches {
     private Patches() {}
 
     /**
-     * The object as the patch makes it, with the resourceVersion that the patch demands, or the present one.
+     * Returns the patched object, with the resourceVersion from the patch, or else the current one.
      *
-     * @param strict whether fields that the kind does not have are refused, and not only left out
+     * @param strict whether unknown fields are rejected instead of dropped
      */
     static <T extends HasMetadata> T apply(ApiRequest request, Kind<T> kind, T current, Patch patch, boolean strict) {
         JsonNode body = parse(request, patch);
@@ -79,7 +82,8 @@ final class Patches {
         try {
             return JsonPatches.apply(before, body);
         } catch (JsonPatches.Failed e) {
-            // the server does not say which operation failed; a writer that tests looks again, as after a conflict
+            // The API server does not report which operation failed. A client that uses "test" rereads, as after a
+            // conflict.
             boolean tests = body.findValuesAsText("op").contains("test");
             throw request.refuse(
                     tests ? Reason.CONFLICT : Reason.INVALID,
@@ -105,7 +109,7 @@ final class Patches {
         }
     }
 
-    /** RFC 7386: null takes away, objects merge, everything else replaces. */
+    /** JSON Merge Patch (RFC 7386): null deletes, objects merge, and all other values replace. */
     static JsonNode merge(JsonNode target, JsonNode patch) {
         if (!patch.isObject()) {
             return patch;

@@ -6,8 +6,9 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
 /**
- * Models as JSON and back, without what fabric8 registers for its own clients: a fault in that would be on both sides
- * of a simulated connection and show in no test. {@link StrictDecoder} reads what others write.
+ * Converts models to and from JSON without the modules that fabric8 registers for its clients. A bug in those modules
+ * would otherwise affect both ends of a simulated connection, and no test would detect it. {@link StrictDecoder} parses
+ * client input.
  */
 public final class PlainJson {
 

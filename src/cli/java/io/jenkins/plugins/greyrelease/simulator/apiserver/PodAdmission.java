@@ -14,10 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** The admission plugins that every API server has on: LimitRanger, ServiceAccount, Priority, ResourceQuota. */
+/** The admission plugins that every API server enables: LimitRanger, ServiceAccount, Priority and ResourceQuota. */
 final class PodAdmission {
 
-    /** Every cluster has these. */
+    /** The built-in PriorityClasses. */
     private static final Map<String, Integer> SYSTEM =
             Map.of("system-cluster-critical", 2_000_000_000, "system-node-critical", 2_000_001_000);
 
@@ -29,7 +29,7 @@ final class PodAdmission {
         this.quotas = new Quotas(ledger);
     }
 
-    /** A new object with what the plugins fill in. */
+    /** Applies the mutating plugins to a new object. */
     <T extends HasMetadata> T filled(ApiRequest request, T object) {
         if (!(object instanceof Pod pod)) {
             return object;
@@ -45,7 +45,7 @@ final class PodAdmission {
         return same;
     }
 
-    /** Refuses what a new object may not take; after its validation. */
+    /** Rejects a new object that violates a LimitRange or quota. Runs after validation. */
     void check(ApiRequest request, HasMetadata object) {
         if (object instanceof Pod pod) {
             LimitRanges.check(request, ranges(request), pod);

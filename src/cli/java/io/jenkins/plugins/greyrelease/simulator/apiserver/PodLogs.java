@@ -5,10 +5,10 @@ import io.jenkins.plugins.greyrelease.kube.LogListener;
 import io.jenkins.plugins.greyrelease.kube.LogSource;
 import io.jenkins.plugins.greyrelease.kube.Watch;
 
-/** Where an API server gets logs from: the kubelets. */
+/** The API server's source of pod logs, normally the kubelets. */
 @FunctionalInterface
 public interface PodLogs {
-    /** No node answers. */
+    /** Fails as if no kubelet were reachable. */
     PodLogs NONE = (source, listener) -> {
         throw new KubeException(
                 "",
@@ -19,9 +19,9 @@ public interface PodLogs {
     };
 
     /**
-     * Tells what was written since, and what is written from now on.
+     * Streams the existing log lines from the requested time, followed by new lines.
      *
-     * @throws io.jenkins.plugins.greyrelease.kube.KubeException if there is no such container, or it has not begun
+     * @throws io.jenkins.plugins.greyrelease.kube.KubeException if the container does not exist or has not started
      */
     Watch follow(LogSource source, LogListener listener);
 }

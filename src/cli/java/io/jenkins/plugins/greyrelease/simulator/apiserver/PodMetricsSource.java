@@ -8,18 +8,18 @@ import io.jenkins.plugins.greyrelease.kube.Listing;
 import io.jenkins.plugins.greyrelease.kube.Selector;
 import java.util.List;
 
-/** A metrics server: what it tells is made when it is asked, and stored nowhere. */
+/** A metrics server. Metrics are computed on request and never stored. */
 @FunctionalInterface
 public interface PodMetricsSource {
 
     /**
-     * The metrics of all pods that have some.
+     * Lists the available pod metrics.
      *
-     * @param namespace null for all
+     * @param namespace null for all namespaces
      */
     List<GenericKubernetesResource> list(String namespace);
 
-    /** Those that the selector matches; null for all. */
+    /** Lists the metrics of the pods that match the selector. A null selector matches everything. */
     default <T extends HasMetadata> Listing<T> listing(Kind<T> kind, String namespace, LabelSelector selector) {
         LabelSelector wanted = selector == null ? Selector.EVERYTHING : selector;
         return new Listing<>(

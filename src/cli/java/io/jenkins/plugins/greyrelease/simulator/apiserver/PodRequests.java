@@ -12,9 +12,9 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
 /**
- * What a pod requests and what it is limited to, as scheduler and quotas count it: containers and sidecars (init
- * containers that restart always) together, or an init container with the sidecars before it, whichever is more; what
- * the pod says itself counts instead; its runtime's overhead comes on top.
+ * Calculates a pod's effective requests and limits as the scheduler and quotas do. The result is the larger of two
+ * sums: all containers plus sidecars (init containers with restartPolicy Always), or any init container plus the
+ * sidecars that precede it. Pod-level resources override this, and the runtime overhead is added.
  */
 final class PodRequests {
 
@@ -34,7 +34,7 @@ final class PodRequests {
         return sum;
     }
 
-    /** Whether the pod says for itself, beside its containers, what it needs. */
+    /** Whether the pod specifies pod-level resources. */
     static boolean ofItsOwn(Pod pod) {
         ResourceRequirements own = pod.getSpec().getResources();
         return own != null

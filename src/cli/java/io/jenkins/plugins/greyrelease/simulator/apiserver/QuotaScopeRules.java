@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Which pods a quota with scopes is about; all other objects only fall under quotas without. */
+/** Determines which pods a scoped quota applies to. Objects other than pods count only towards unscoped quotas. */
 final class QuotaScopeRules {
 
     private QuotaScopeRules() {}
@@ -40,7 +40,7 @@ final class QuotaScopeRules {
         };
     }
 
-    /** Pods with a deadline: those of Jobs, not those of Deployments. */
+    /** Whether the pod has activeDeadlineSeconds, which Job pods may have but Deployment pods do not. */
     private static boolean ends(Pod pod) {
         Long deadline = pod.getSpec().getActiveDeadlineSeconds();
         return deadline != null && deadline >= 0;
@@ -57,7 +57,7 @@ final class QuotaScopeRules {
         };
     }
 
-    /** Whether nothing in it requests or limits CPU or memory. */
+    /** Whether the pod has no CPU or memory requests or limits. */
     private static boolean isBestEffort(Pod pod) {
         return Stream.concat(
                         Stream.of(pod.getSpec().getResources()),

@@ -12,7 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Keeps {@code status.used} of the quotas up to date, a moment after objects come and go. */
+/** Updates {@code status.used} of ResourceQuotas shortly after objects are created or deleted. */
 final class QuotaStatus {
 
     private static final String WHO = "resourcequota-controller";

@@ -21,17 +21,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Quota admission: the number of objects of each kind, and what pods request and are limited to. Only what a new object
- * takes is compared: a quota that is overdrawn for something else does not stand in its way. Pods that have ended take
- * nothing.
+ * Quota admission for object counts and for pod requests and limits. Only the resources that a new object uses are
+ * checked, so a quota that is exceeded for another resource does not block it. Terminated pods use no resources.
  */
 final class Quotas {
 
-    /** What every container has to say if a quota counts it. */
+    /** The resources that every container must specify if a quota tracks them. */
     private static final Set<String> DEMANDED =
             Set.of("cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
-    /** Kinds whose number may stand in a quota without {@code count/}. */
+    /** The kinds whose count a quota may limit without the {@code count/} prefix. */
     private static final Set<String> PLAIN =
             Set.of("pods", "services", "configmaps", "secrets", "persistentvolumeclaims", "resourcequotas");
 
@@ -41,7 +40,7 @@ final class Quotas {
         this.store = ledger.store();
     }
 
-    /** Refuses an object that would exceed a quota of its namespace. */
+    /** Rejects an object that would exceed a quota of its namespace. */
     void admit(ApiRequest request, HasMetadata object) {
         if (!request.kind().namespaced()) {
             return;
@@ -88,7 +87,7 @@ final class Quotas {
         }
     }
 
-    /** What the objects that a quota is about use of what it counts. */
+    /** The current usage of each resource that the quota tracks, summed over the objects in its scope. */
     Map<String, BigDecimal> used(ResourceQuota quota) {
         Map<String, BigDecimal> used = new TreeMap<>();
         hard(quota).keySet().forEach(resource -> used.put(resource, BigDecimal.ZERO));
@@ -115,7 +114,7 @@ final class Quotas {
         return hard == null ? Map.of() : new TreeMap<>(hard);
     }
 
-    /** What an object takes, under all names that quotas have for it. */
+    /** An object's resource usage, under every name that a quota can use for it. */
     private static Map<String, BigDecimal> takes(Kind<?> kind, HasMetadata object) {
         Map<String, BigDecimal> takes = new TreeMap<>();
         takes.put(count(kind), BigDecimal.ONE);
@@ -141,7 +140,10 @@ final class Quotas {
         return "count/" + kind.plural() + (kind.group().isEmpty() ? "" : "." + kind.group());
     }
 
-    /** Such as {@code limits.cpu for: server}; empty if every container says what the quota counts. */
+    /**
+     * Lists missing requests and limits, such as {@code limits.cpu for: server}. Empty if every container specifies all
+     * resources that the quota tracks.
+     */
     private static String silent(Pod pod, Set<String> hard) {
         Map<String, Set<String>> silent = new TreeMap<>();
         Stream.concat(pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
@@ -167,7 +169,7 @@ final class Quotas {
         return resources.stream().map(r -> r + "=" + amount.apply(r)).collect(Collectors.joining(","));
     }
 
-    /** As the server writes it: {@code 600m} of CPU, {@code 128Mi} of memory. */
+    /** Formats an amount as the API server does, such as {@code 600m} of CPU or {@code 128Mi} of memory. */
     static String text(String resource, BigDecimal amount) {
         if (resource.endsWith("cpu") && amount.stripTrailingZeros().scale() > 0) {
             return amount.movePointRight(3).stripTrailingZeros().toPlainString() + "m";

@@ -19,8 +19,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Who may do what. Everybody may do everything until told otherwise: a user to whom something was granted may do only
- * that, and nobody what was denied, whether granted or not. Controllers are never asked.
+ * Simulated authorization. By default every user may do everything. A user with grants may do only what was granted,
+ * and denials override grants. Controllers are not subject to authorization.
  */
 public final class Rbac {
 
@@ -28,12 +28,12 @@ public final class Rbac {
     public static final String ANY = "*";
 
     /**
-     * One thing that is forbidden.
+     * A deny rule.
      *
      * @param verb {@code get list watch create update patch delete}, or {@link #ANY}
-     * @param resource plural name, with a subresource if it is meant: {@code deployments}, {@code deployments/scale},
-     *     {@code pods/eviction}; or {@link #ANY}
-     * @param namespace or {@link #ANY}
+     * @param resource the plural name with an optional subresource, such as {@code deployments},
+     *     {@code deployments/scale} or {@code pods/eviction}, or {@link #ANY}
+     * @param namespace a namespace, or {@link #ANY}
      */
     public record Rule(String verb, String resource, String namespace) {
 
@@ -49,12 +49,12 @@ public final class Rbac {
     }
 
     /**
-     * What somebody wants to do.
+     * The attributes of a request to authorize.
      *
-     * @param verb as RBAC knows it
-     * @param group of the API, empty for the core group
-     * @param resource plural name, with a subresource if it is meant
-     * @param namespace null for all; empty for what lives in none
+     * @param verb the RBAC verb
+     * @param group the API group, empty for the core group
+     * @param resource the plural name with an optional subresource
+     * @param namespace null for all namespaces, empty for a cluster-scoped resource
      */
     public record Asked(String user, String verb, String group, String resource, String namespace) {}
 
@@ -79,21 +79,21 @@ public final class Rbac {
     private final List<Grant> grants = new ArrayList<>();
     private Consumer<Asked> listener = asked -> {};
 
-    /** Forbids something to a user. */
+    /** Adds a deny rule for a user. */
     public void deny(String user, Rule rule) {
         denials.add(new Denial(user, rule));
     }
 
-    /** Allows again exactly what was denied. */
+    /** Removes a deny rule that equals the given one. */
     public void allow(String user, Rule rule) {
         denials.remove(new Denial(user, rule));
     }
 
     /**
-     * Grants something to a user, who may do nothing else from then on but ask what that is.
+     * Grants permissions to a user. From then on, the user is limited to granted permissions and self-subject reviews.
      *
-     * @param namespace as a RoleBinding there does, or {@link #ANY} as a ClusterRoleBinding does
-     * @param rules of a Role or ClusterRole, without {@code resourceNames}
+     * @param namespace a namespace, as with a RoleBinding, or {@link #ANY}, as with a ClusterRoleBinding
+     * @param rules the rules of a Role or ClusterRole, without {@code resourceNames}
      */
     public void grant(String user, String namespace, List<PolicyRule> rules) {
         for (PolicyRule rule : rules) {
@@ -104,12 +104,11 @@ public final class Rbac {
         }
     }
 
-    /** Hears of all that is asked, allowed or not; takes the place of who heard it before. */
+    /** Sets a listener for all authorization requests, allowed or not. Replaces the previous listener. */
     public void listen(Consumer<Asked> newListener) {
         listener = newListener;
     }
 
-    /** Whether the user may; see {@link Asked}. */
     public boolean allows(Asked asked) {
         boolean denied = denials.stream()
                 .anyMatch(d -> d.user().equals(asked.user) && d.rule().covers(asked));
@@ -121,9 +120,9 @@ public final class Rbac {
     }
 
     /**
-     * Refuses a call that is forbidden.
+     * Rejects a forbidden call.
      *
-     * @param verb as RBAC knows it
+     * @param verb the RBAC verb
      * @param subresource empty for the resource itself
      * @throws io.jenkins.plugins.greyrelease.kube.KubeException FORBIDDEN
      */
@@ -142,7 +141,7 @@ public final class Rbac {
         }
     }
 
-    /** Whether it is a question about oneself, which everybody may ask. */
+    /** Whether the kind is a self-subject review, which every user may create. */
     static boolean isQuestion(Kind<?> kind) {
         return kind.equals(Kind.SELF_SUBJECT_ACCESS_REVIEW)
                 || kind.equals(Kind.SELF_SUBJECT_RULES_REVIEW)
@@ -150,9 +149,9 @@ public final class Rbac {
     }
 
     /**
-     * Answers a user's question about itself.
+     * Evaluates a self-subject review.
      *
-     * @throws io.jenkins.plugins.greyrelease.kube.KubeException where it cannot be answered
+     * @throws io.jenkins.plugins.greyrelease.kube.KubeException if the review is invalid
      */
     <T extends HasMetadata> T review(ApiRequest request, Kind<T> kind, HasMetadata question) {
         if (question instanceof SelfSubjectRulesReview rules) {
@@ -182,7 +181,10 @@ public final class Rbac {
                 .build();
     }
 
-    /** Denials cannot be told as rules: as with an authorizer that is no RBAC, the answer is incomplete then. */
+    /**
+     * Denials cannot be expressed as rules. If the user has any, the response is marked incomplete, as with a non-RBAC
+     * authorizer.
+     */
     private SelfSubjectRulesReview rules(ApiRequest request, SelfSubjectRulesReview review) {
         String namespace = review.getSpec() == null ? null : review.getSpec().getNamespace();
         if (namespace == null || namespace.isEmpty()) {

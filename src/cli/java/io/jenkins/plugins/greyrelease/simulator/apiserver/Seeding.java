@@ -8,14 +8,14 @@ import io.jenkins.plugins.greyrelease.manifest.ManifestException;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
 import java.util.List;
 
-/** Puts manifests into a simulated cluster. */
+/** Loads manifests into a simulated cluster. */
 public final class Seeding {
     private Seeding() {}
 
     /**
-     * Creates all objects, autoscalers and workloads alike in the files' order.
+     * Creates all objects, including autoscalers and workloads, in file order.
      *
-     * @throws ManifestException if the server refuses one
+     * @throws ManifestException if the server rejects an object
      */
     public static void create(Manifests manifests, SimulatedApi api, String who) {
         for (HasMetadata object : manifests.objects()) {
@@ -31,7 +31,7 @@ public final class Seeding {
         @SuppressWarnings("unchecked")
         Kind<T> kind = (Kind<T>) KnownKinds.find(object.getApiVersion(), object.getKind())
                 .orElseThrow(() -> new IllegalArgumentException("not served: " + object.getKind()));
-        // as over HTTP: fields that the kind does not have are left out
+        // Unknown fields are dropped, as they are over HTTP.
         api.create(
                 who,
                 kind,

@@ -11,20 +11,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A simulated API server as its own controllers see it: the rules of the real one, answered at once. Calls fail with
- * {@link KubeException}. Objects are never changed in place, by anybody: build a changed copy and write it.
+ * The interface of a simulated API server to its controllers. It has the semantics of a real API server, but calls
+ * return immediately. Calls fail with {@link KubeException}. Never modify an object in place; write a modified copy
+ * instead.
  *
- * <p>{@code who} names the writer (field manager and user), such as {@code deployment-controller}.
+ * <p>The first parameter of a write is the field manager and user, such as {@code deployment-controller}.
  */
 public interface SimulatedApi {
 
     /** Name of the simulated cluster. */
     String cluster();
 
-    /** A live read. */
+    /** Reads an object, bypassing the caches. */
     <T extends HasMetadata> T get(Kind<T> kind, String namespace, String name);
 
-    /** A live read of an object that may not exist. */
+    /** Reads an object that may not exist, bypassing the caches. */
     default <T extends HasMetadata> Optional<T> find(Kind<T> kind, String namespace, String name) {
         try {
             return Optional.of(get(kind, namespace, name));
@@ -36,40 +37,40 @@ public interface SimulatedApi {
         }
     }
 
-    /** A live list by namespace and name; null for all namespaces. */
+    /** Lists objects sorted by namespace and name, bypassing the caches. A null namespace means all namespaces. */
     <T extends HasMetadata> List<T> list(Kind<T> kind, String namespace, LabelSelector selector);
 
-    /** Creates; honours {@code generateName}. */
+    /** Creates an object. Supports {@code generateName}. */
     <T extends HasMetadata> T create(String who, Kind<T> kind, T object);
 
-    /** Replaces spec and metadata, never status; raises the generation if the spec changed. */
+    /** Replaces the spec and metadata, but not the status. Increments the generation if the spec changed. */
     <T extends HasMetadata> T update(String who, Kind<T> kind, T object);
 
     /** Replaces status only. */
     <T extends HasMetadata> T updateStatus(String who, Kind<T> kind, T object);
 
-    /** The binding subresource: gives a pod its node. */
+    /** The binding subresource, which assigns a pod to a node. */
     Pod bind(String who, String namespace, String pod, String node);
 
-    /** Changes part of the object, not its status. */
+    /** Patches the object, except for its status. */
     <T extends HasMetadata> T patch(String who, Kind<T> kind, String namespace, String name, Patch patch);
 
     /** Sets {@code spec.replicas} through the scale subresource. */
     <T extends HasMetadata> T scale(String who, Kind<T> kind, String namespace, String name, int replicas);
 
-    /** Deletes, with finalizers, grace and propagation as the real server has them. */
+    /** Deletes an object, handling finalizers, grace period and propagation as a real API server does. */
     <T extends HasMetadata> void delete(String who, Kind<T> kind, String namespace, String name, DeleteOptions options);
 
-    /** Deletes in the background, unless the object is gone already. */
+    /** Deletes an object with background propagation, unless it is already gone. */
     default void deleteIfPresent(String who, Kind<?> kind, HasMetadata seen) {
         String namespace = seen.getMetadata().getNamespace();
         String name = seen.getMetadata().getName();
         find(kind, namespace, name).ifPresent(live -> delete(who, kind, namespace, name, DeleteOptions.BACKGROUND));
     }
 
-    /** The eviction subresource: asks the budgets first. */
+    /** The eviction subresource, which checks disruption budgets first. */
     void evict(String who, String namespace, String pod, DeleteOptions options);
 
-    /** The shared informer of this kind: a cache that lags behind the server as the cluster's settings say. */
+    /** The shared informer of this kind, which lags behind the server by the cluster's configured delay. */
     <T extends HasMetadata> Informer<T> informer(Kind<T> kind);
 }

@@ -26,12 +26,12 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The port to a simulated cluster: a call reaches the server after one way of the network and its answer comes back
- * after another. Calls may overtake each other; events of one watch do not.
+ * The client of a simulated cluster. Each request and each response is delayed by a one-way network latency. Calls may
+ * overtake each other, but the events of one watch stay in order.
  */
 public final class SimulatedClusterPort implements Cluster {
 
-    /** User and field manager of the ports that releases have. */
+    /** The user and field manager of the clients that releases use. */
     public static final String WHO = "grey-release";
 
     private final String who;
@@ -39,14 +39,12 @@ public final class SimulatedClusterPort implements Cluster {
     private final Scheduler time;
     private Supplier<Duration> oneWay;
 
-    /**
-     * @param random decides the latencies; drawn from once
-     */
+    /** @param random seeds the latencies; one value is drawn */
     public SimulatedClusterPort(ApiServer server, Scheduler time, RandomGenerator random) {
         this(WHO, server, time, random);
     }
 
-    /** One for another user. */
+    /** Creates a client for another user. */
     public SimulatedClusterPort(String who, ApiServer server, Scheduler time, RandomGenerator random) {
         this.who = who;
         this.server = server;
@@ -55,7 +53,7 @@ public final class SimulatedClusterPort implements Cluster {
         this.oneWay = () -> Duration.ofNanos(own.nextLong(1_000_000, 4_000_000));
     }
 
-    /** Asked for every way, there and back; 1 to 4 ms at the beginning. */
+    /** Sets the one-way latency. The supplier is called for every request and response. The default is 1 to 4 ms. */
     public void latency(Supplier<Duration> newOneWay) {
         oneWay = newOneWay;
     }
@@ -110,7 +108,7 @@ public final class SimulatedClusterPort implements Cluster {
             try {
                 server.authorize(who, "patch", kind, wanted);
             } catch (KubeException e) {
-                // as the real client: see KubernetesCluster.update
+                // Fall back to update, as the real client does. See KubernetesCluster.update.
                 server.authorize(who, "update", kind, wanted);
             }
             StrictRun.check(server.cluster(), kind, wanted, options);
@@ -133,7 +131,7 @@ public final class SimulatedClusterPort implements Cluster {
         return call(() -> {
             server.authorize(who, "patch", "scale", kind, namespace, name);
             T scaled = server.scale(who, kind, namespace, name, replicas);
-            // the subresource answers with no more than a number
+            // The scale subresource returns only the replica count, so returning the object needs "get".
             server.authorize(who, "get", "", kind, namespace, name);
             return scaled;
         });
@@ -202,7 +200,7 @@ public final class SimulatedClusterPort implements Cluster {
         return answer;
     }
 
-    /** Keeps the order of what travels on it, and forgets it once closed. */
+    /** A connection that delivers messages in order and drops them once it is closed. */
     private abstract class Connected implements Watch {
         private Watch served = () -> {};
         private Duration lastArrival = Duration.ZERO;
@@ -245,7 +243,7 @@ public final class SimulatedClusterPort implements Cluster {
         }
     }
 
-    /** A log's connection. */
+    /** The connection of a log stream. */
     private final class Following extends Connected implements LogListener {
         private final LogListener listener;
 

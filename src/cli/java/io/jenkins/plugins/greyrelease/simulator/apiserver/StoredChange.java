@@ -7,16 +7,16 @@ import io.jenkins.plugins.greyrelease.kube.WatchListener;
 /**
  * One change that the server stored.
  *
- * @param version the resourceVersion it got
+ * @param version the resourceVersion assigned to the change
  * @param who the writer
- * @param verb {@code create}, {@code update}, {@code status}, {@code patch}, {@code scale}, {@code delete}
+ * @param verb {@code create}, {@code update}, {@code status}, {@code patch}, {@code scale} or {@code delete}
  * @param before null for a new object
- * @param after null for an object that is gone
+ * @param after null for a deleted object
  */
 public record StoredChange<T extends HasMetadata>(
         long version, String who, String verb, Kind<T> kind, T before, T after) {
 
-    /** What a watch calls it. */
+    /** The corresponding watch event type. */
     public WatchListener.Type type() {
         if (before == null) {
             return WatchListener.Type.ADDED;
@@ -24,15 +24,14 @@ public record StoredChange<T extends HasMetadata>(
         return after == null ? WatchListener.Type.DELETED : WatchListener.Type.MODIFIED;
     }
 
-    /** The object after the change, or its last state. */
+    /** The object after the change, or its last state if it was deleted. */
     public T object() {
         return after == null ? before : after;
     }
 
-    /** Hears every change, at once and in order, before anybody's cache does. It must not write to the server. */
+    /** Receives every change synchronously and in order, before any cache does. Must not write to the server. */
     @FunctionalInterface
     public interface Observer {
-        /** A change was stored. */
         void stored(StoredChange<?> change);
     }
 }

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * JSON into models, as strict as Kubernetes' own decoder: a text is no number, a number no text. Fields that the kind
- * does not have are noted and left out.
+ * Decodes JSON into models as strictly as the Kubernetes decoder does, so strings and numbers are not interchangeable.
+ * Unknown fields are recorded and dropped.
  */
 public final class StrictDecoder {
 
@@ -28,7 +28,7 @@ public final class StrictDecoder {
     private static final String NO_QUANTITY =
             "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
-    /** The JSON does not fit the kind; the message is Kubernetes' own. */
+    /** Thrown if the JSON does not match the kind's schema. The message is the one that Kubernetes returns. */
     public static final class Misfit extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -42,7 +42,7 @@ public final class StrictDecoder {
      */
     public record Decoded<T>(T object, List<String> unknown) {
 
-        /** As the server words it: {@code unknown field "spec.replica"}. */
+        /** The unknown fields in the API server's wording: {@code unknown field "spec.replica"}. */
         public List<String> problems() {
             return unknown.stream()
                     .map(each -> "unknown field \"" + each + "\"")
@@ -50,7 +50,7 @@ public final class StrictDecoder {
         }
     }
 
-    /** Where in the object we are; a text is made of it only when something is wrong there. */
+    /** A field path, which is formatted only when an error occurs. */
     private record Place(Place above, String field, int index) {
         static final Place TOP = new Place(null, "", -1);
 
@@ -62,7 +62,7 @@ public final class StrictDecoder {
             return new Place(this, null, position);
         }
 
-        /** Such as {@code spec.containers[0].env}; Go's complaints about types leave the positions out. */
+        /** Formats the path, such as {@code spec.containers[0].env}. Go's type errors omit the indexes. */
         String text(boolean positions) {
             if (above == null) {
                 return "";
@@ -80,8 +80,8 @@ public final class StrictDecoder {
     private StrictDecoder() {}
 
     /**
-     * @param json is changed: fields that a built-in kind does not have are taken out
-     * @throws Misfit if a value is of the wrong type
+     * @param json modified in place: unknown fields of a built-in kind are removed
+     * @throws Misfit if a value has the wrong type
      */
     public static <T> Decoded<T> read(Class<T> type, JsonNode json) {
         StrictDecoder decoder = new StrictDecoder();
@@ -93,13 +93,13 @@ public final class StrictDecoder {
         }
     }
 
-    /** As the server words that a text is no object of this kind. */
+    /** The API server's error message for a body that cannot be decoded as this kind. */
     public static String refusal(Kind<?> kind, String why) {
         return kind.kind() + " in version \"" + kind.version() + "\" cannot be handled as a " + kind.kind() + ": "
                 + why;
     }
 
-    /** What a strict server says of {@code unknown field "spec.replica"} and the like. */
+    /** The API server's strict-validation error for problems such as {@code unknown field "spec.replica"}. */
     public static String strict(List<String> problems) {
         return "strict decoding error: " + String.join(", ", problems);
     }
@@ -156,7 +156,7 @@ public final class StrictDecoder {
         object.remove(strangers);
     }
 
-    /** Whether the type is one of single values, which is then checked. */
+    /** Validates the value if the type is a scalar, and returns whether it is. */
     private static boolean scalar(Class<?> raw, JsonNode value, Place place, Class<?> owner) {
         if (raw == String.class) {
             require(value.isTextual(), value, place, owner, "string");

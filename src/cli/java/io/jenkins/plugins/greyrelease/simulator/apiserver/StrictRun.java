@@ -6,7 +6,10 @@ import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import java.util.List;
 
-/** Our dry runs ask for strict validation: what a kind does not have is refused, not left out. */
+/**
+ * Applies the strict field validation that this tool's dry runs request: unknown fields are rejected instead of
+ * dropped.
+ */
 final class StrictRun {
 
     private StrictRun() {}

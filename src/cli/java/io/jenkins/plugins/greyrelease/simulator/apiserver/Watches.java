@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The server's side of watches: what each open one hears, when it hears it. Events are told at once. */
+/** The server side of watches. Filters changes for each open watch and delivers them immediately. */
 final class Watches {
 
     private final Scheduler time;
@@ -27,12 +27,12 @@ final class Watches {
         ledger.observe(this::stored);
     }
 
-    /** How often a watch hears a bookmark; zero for never. */
+    /** Sets the bookmark interval. Zero disables bookmarks. */
     void bookmarkEvery(Duration interval) {
         bookmarkEvery = interval;
     }
 
-    /** Opens a watch and tells it what it has missed. */
+    /** Opens a watch and replays the changes that it has missed. */
     <T extends HasMetadata> Watch open(
             Kind<T> kind,
             String namespace,
@@ -42,7 +42,7 @@ final class Watches {
         Open<T> watch = new Open<>(kind, kind.namespaced() ? namespace : null, selector, listener);
         listener.opened();
         missed.forEach(watch::tell);
-        // who hears of a change may close a watch
+        // Copy-on-write, because a listener may close a watch during delivery.
         open.computeIfAbsent(kind, k -> new CopyOnWriteArrayList<>()).add(watch);
         watch.remind();
         return watch;
@@ -83,7 +83,9 @@ final class Watches {
             tell(mine);
         }
 
-        /** An object that begins or ceases to match the selector appears or leaves, as on the real server. */
+        /**
+         * An object that starts or stops matching the selector is reported as ADDED or DELETED, as on a real server.
+         */
         private void tell(StoredChange<T> change) {
             boolean before = matches(change.before());
             boolean after = matches(change.after());

@@ -1,5 +1,4 @@
 /**
- * An API server in memory that keeps Kubernetes' rules, the caches of its controllers, the port to it, and the
- * manifests that fill it.
+ * An in-memory API server with Kubernetes semantics, its controllers' caches, its client, and the loading of manifests.
  */
 package io.jenkins.plugins.greyrelease.simulator.apiserver;

@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.simulator.controllers;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** A controller of the controller-manager: lives with its process. */
+/** A controller in the controller-manager. Its state is lost when that process restarts. */
 public abstract class Controller {
     protected final ControllerContext context;
     protected final WorkQueue queue;
@@ -16,12 +16,11 @@ public abstract class Controller {
     /** Brings the object with this key one step closer to its desired state. */
     protected abstract void sync(String key);
 
-    /** Its queue of keys. */
     public WorkQueue queue() {
         return queue;
     }
 
-    /** Loses what it has in memory, as its process dies. */
+    /** Discards all in-memory state, to simulate a process restart. */
     public void forget() {
         queue.clear();
     }

@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What one process knows of one kind: a copy of the informer's cache with the indices that controllers look things up
- * by. A stalled process stops seeing: its view stays as it was and catches up, event by event, when it goes on.
+ * One process's view of one kind: a copy of the informer's cache, with the indexes that controllers need. While the
+ * process is stalled the view is frozen. It catches up event by event when the process resumes.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Threads: the simulation thread only.
  */
 public final class ControllerCache<T extends HasMetadata> {
     private record Event<T>(T before, T after) {}
@@ -31,10 +31,10 @@ public final class ControllerCache<T extends HasMetadata> {
     private final List<Informer.Handler<T>> handlers = new ArrayList<>();
     private final List<Event<T>> missed = new ArrayList<>();
     private final NavigableSet<String> keys = new TreeSet<>();
-    /** Only looked up in, never walked through. */
+    /** Used only for lookups, so the iteration order is irrelevant. */
     private final Map<String, T> all = new HashMap<>();
 
-    /** Keys, so that an index changes only with the owner or the labels of an object. */
+    /** The indexes hold keys, so that they change only when an object's owner or labels change. */
     private final Map<String, NavigableSet<String>> byOwner = new HashMap<>();
 
     private final Map<String, NavigableSet<String>> byLabel = new HashMap<>();
@@ -54,7 +54,7 @@ public final class ControllerCache<T extends HasMetadata> {
         return (namespace == null ? "" : namespace) + "/" + name;
     }
 
-    /** By name; null for all namespaces. */
+    /** Lists objects, sorted by name. A null namespace means all namespaces. */
     public List<T> list(String namespace) {
         var wanted = namespace == null ? keys : keys.subSet(namespace + "/", namespace + "0");
         return objects(wanted);
@@ -68,17 +68,17 @@ public final class ControllerCache<T extends HasMetadata> {
         return get(key(namespace, name));
     }
 
-    /** What this controller owns, by name. */
+    /** The objects controlled by the given UID, sorted by name. */
     public List<T> ownedBy(String uid) {
         return objects(byOwner.getOrDefault(uid, NONE));
     }
 
-    /** What nobody owns in this namespace, by name. */
+    /** The objects in the namespace that have no controller, sorted by name. */
     public List<T> orphans(String namespace) {
         return ownedBy(orphan(namespace));
     }
 
-    /** What carries all of these labels, by name; nothing for no labels. */
+    /** The objects that have all the given labels, sorted by name. An empty map matches nothing. */
     public List<T> labelled(String namespace, Map<String, String> labels) {
         Set<String> smallest = null;
         for (Map.Entry<String, String> each : labels.entrySet()) {
@@ -93,7 +93,7 @@ public final class ControllerCache<T extends HasMetadata> {
                         .toList();
     }
 
-    /** The objects of a namespace that a selector matches, by name. */
+    /** The objects in the namespace that match the selector, sorted by name. */
     public List<T> matching(String namespace, LabelSelector selector) {
         Map<String, String> labels = selector == null ? null : selector.getMatchLabels();
         List<T> candidates = labels == null || labels.isEmpty() ? list(namespace) : labelled(namespace, labels);
@@ -102,14 +102,16 @@ public final class ControllerCache<T extends HasMetadata> {
                 .toList();
     }
 
-    /** The controller of {@code owned}, if this cache has it. A namesake with another UID does not count. */
+    /**
+     * The controller of {@code owned}, if it is cached. An object with the same name but another UID does not count.
+     */
     public Optional<T> controllerOf(HasMetadata owned) {
         return Optional.ofNullable(OwnerReferences.controllerOf(owned))
                 .flatMap(ref -> get(owned.getMetadata().getNamespace(), ref.getName())
                         .filter(each -> each.getMetadata().getUid().equals(ref.getUid())));
     }
 
-    /** Calls the handler for every change that this view sees from now on. */
+    /** Calls the handler for every later change that this cache observes. */
     public void onChange(Informer.Handler<T> handler) {
         handlers.add(handler);
     }
@@ -118,7 +120,7 @@ public final class ControllerCache<T extends HasMetadata> {
         stalled = true;
     }
 
-    /** Sees the first of the changes missed in a stall; whether there was one. */
+    /** Applies the oldest change that was missed during a stall. Returns false if there is none. */
     public boolean catchUpOne() {
         if (missed.isEmpty()) {
             stalled = false;
@@ -129,7 +131,7 @@ public final class ControllerCache<T extends HasMetadata> {
         return true;
     }
 
-    /** Starts anew from the informer, as a process that was started again; handlers hear of every object as new. */
+    /** Reloads from the informer, as after a process restart. Handlers receive every object as new. */
     public void relist() {
         missed.clear();
         stalled = false;
@@ -171,7 +173,7 @@ public final class ControllerCache<T extends HasMetadata> {
         }
     }
 
-    /** Most changes are of a status: then the indices stay as they are. */
+    /** Most changes affect only the status, and then the indexes need no update. */
     private static boolean sameBuckets(HasMetadata one, HasMetadata other) {
         return owner(one).equals(owner(other))
                 && Objects.equals(

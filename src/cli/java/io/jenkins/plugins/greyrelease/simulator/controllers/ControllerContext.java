@@ -8,13 +8,13 @@ import io.jenkins.plugins.greyrelease.runtime.Scheduler;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedApi;
 
 /**
- * What the controllers of one process share.
+ * The state that the controllers of one process share.
  *
- * @param api the simulated server
+ * @param api the simulated API server
  * @param time virtual time
- * @param deployments what the process knows of Deployments
- * @param replicaSets what it knows of ReplicaSets
- * @param pods what it knows of pods
+ * @param deployments the cache of Deployments
+ * @param replicaSets the cache of ReplicaSets
+ * @param pods the cache of pods
  */
 public record ControllerContext(
         SimulatedApi api,
@@ -23,7 +23,7 @@ public record ControllerContext(
         ControllerCache<ReplicaSet> replicaSets,
         ControllerCache<Pod> pods) {
 
-    /** Now, to the second, as the API writes times. */
+    /** The current time as an API timestamp, with second precision. */
     public String now() {
         return ApiTimes.text(time.now());
     }

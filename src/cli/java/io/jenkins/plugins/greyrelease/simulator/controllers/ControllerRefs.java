@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a controller claims what its selector matches: it adopts orphans that match, after a live look whether it is
- * being deleted itself, and releases what it owns and no longer matches ({@code ControllerRefManager} upstream).
+ * Claims objects for a controller, like {@code ControllerRefManager} upstream. Adopts orphans that match the selector,
+ * after a live read has confirmed that the owner is not being deleted, and releases owned objects that no longer match.
  *
  * @param <O> the owner's type
- * @param <T> the type of what is claimed
+ * @param <T> the type of the claimed objects
  */
 public final class ControllerRefs<O extends HasMetadata, T extends HasMetadata> {
     private final SimulatedApi api;
@@ -31,9 +31,10 @@ public final class ControllerRefs<O extends HasMetadata, T extends HasMetadata> 
     }
 
     /**
-     * Claims of {@code candidates}; every one is tried, then the first failure is thrown.
+     * Tries to claim every candidate, and then throws the first failure, if any.
      *
-     * @return those the owner now owns, as they were seen (an adopted one still without the reference)
+     * @return the cached versions of the objects that the owner now owns, so an adopted object still lacks the owner
+     *     reference
      */
     public List<T> claim(O owner, LabelSelector selector, Iterable<T> candidates) {
         Attempt attempt = new Attempt(owner, selector);
@@ -54,7 +55,7 @@ public final class ControllerRefs<O extends HasMetadata, T extends HasMetadata> 
         return claimed;
     }
 
-    /** One round over the candidates: the live look at the owner is taken at most once in it. */
+    /** One pass over the candidates. The owner is read live at most once per pass. */
     private final class Attempt {
         private final O owner;
         private final LabelSelector selector;

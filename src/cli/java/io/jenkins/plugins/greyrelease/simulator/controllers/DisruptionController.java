@@ -15,18 +15,18 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Keeps the status of disruption budgets.
+ * Maintains the status of PodDisruptionBudgets.
  *
- * <p>Source: Kubernetes 1.34, {@code pkg/controller/disruption/disruption.go}. Not copied: pods of controllers
- * of other kinds (a share of them is SyncFailed, custom ones with a scale too), events, the arbitrary choice of the one
- * budget that is counted anew where several cover a pod, and the condition DisruptionTarget on pods.
+ * <p>Source: Kubernetes 1.34, {@code pkg/controller/disruption/disruption.go}. Not simulated: pods whose controller is
+ * of another kind (a percentage over them gives SyncFailed, even for custom kinds with a scale subresource), events,
+ * the arbitrary choice of which budget to recount when several cover a pod, and the DisruptionTarget condition on pods.
  */
 public final class DisruptionController extends Controller {
     static final String WHO = "disruption-controller";
 
     private final ControllerCache<PodDisruptionBudget> budgets;
     private final DisruptionCounter counter;
-    /** Keys of budgets by a label that their selector demands, or by namespace where it demands none. */
+    /** Budget keys, indexed by one label of their selector, or by namespace if the selector has no matchLabels. */
     private final Map<String, Set<String>> selecting = new HashMap<>();
 
     public DisruptionController(

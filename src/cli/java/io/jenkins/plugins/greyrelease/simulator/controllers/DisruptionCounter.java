@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How many of a budget's pods are there, and how many there must be.
+ * Counts the healthy and the required pods of a PodDisruptionBudget.
  *
  * <p>Source: Kubernetes 1.34, {@code pkg/controller/disruption/disruption.go}. Example: {@code maxUnavailable: 25%}
- * over a Deployment of 10 and a canary of 1 expects 11 pods and needs 11 - ceil(2.75) = 8 of them healthy.
+ * over a Deployment of 10 and a canary of 1 expects 11 pods and requires 11 - ceil(2.75) = 8 of them to be healthy.
  */
 final class DisruptionCounter {
-    /** A pod whose eviction was allowed and that is still there after this will not be deleted any more. */
+    /** If a pod still exists this long after its eviction was allowed, its deletion is no longer expected. */
     static final Duration DELETION_TIMEOUT = Duration.ofMinutes(2);
 
     private final ControllerContext context;
@@ -29,7 +29,7 @@ final class DisruptionCounter {
         this.context = context;
     }
 
-    /** A pod whose controller is not known: the budget cannot be counted. */
+    /** Thrown if the budget cannot be counted because a pod's controller is unknown. */
     static final class Uncountable extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -91,7 +91,7 @@ final class DisruptionCounter {
         return still;
     }
 
-    /** The sum of what the pods' controllers want; a pod without a controller counts nothing. */
+    /** The sum of the replicas of the pods' controllers. Pods without a controller are ignored. */
     private int scale(Collection<Pod> pods) throws Uncountable {
         Map<String, Integer> scales = new TreeMap<>();
         for (Pod pod : pods) {
@@ -109,7 +109,7 @@ final class DisruptionCounter {
 
     private record Scale(String uid, int replicas) {}
 
-    /** Which kinds of controllers have no number to take a share of, as Kubernetes names them. */
+    /** The controller kinds that have no scale subresource, with their Kubernetes resource names. */
     private static final Map<String, String> WITHOUT_SCALE =
             Map.of("DaemonSet", "daemonsets.apps", "Job", "jobs.batch");
 

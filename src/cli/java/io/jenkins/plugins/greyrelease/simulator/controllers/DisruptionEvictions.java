@@ -15,10 +15,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The eviction subresource's questions to the disruption budgets.
+ * Checks evictions against PodDisruptionBudgets, as the eviction subresource does.
  *
- * <p>Source: Kubernetes 1.34, {@code pkg/registry/core/pod/storage/eviction.go}. It trusts the budget's status and
- * spends from it; a status older than the budget's spec allows nothing.
+ * <p>Source: Kubernetes 1.34, {@code pkg/registry/core/pod/storage/eviction.go}. The check trusts the budget's status
+ * and decrements it. A status that is older than the budget's spec allows no eviction.
  */
 public final class DisruptionEvictions implements EvictionPolicy {
     private static final String WHO = "kube-apiserver";
@@ -26,7 +26,6 @@ public final class DisruptionEvictions implements EvictionPolicy {
 
     private final Scheduler time;
 
-    /** A policy on this cluster's clock. */
     public DisruptionEvictions(Scheduler time) {
         this.time = time;
     }
@@ -57,7 +56,9 @@ public final class DisruptionEvictions implements EvictionPolicy {
         }
     }
 
-    /** An unready pod may go while the others suffice, or always, as the budget says. */
+    /**
+     * An unready pod may be evicted if enough other pods are healthy, or always if the budget's policy is AlwaysAllow.
+     */
     private static boolean isUnguarded(Pod pod, PodDisruptionBudget budget) {
         if (PodQueries.isReady(pod)) {
             return false;

@@ -11,29 +11,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a budget's status says, as an object and as its condition. */
+/** Builds the status and the DisruptionAllowed condition of a PodDisruptionBudget. */
 final class DisruptionStatus {
     private static final String ALLOWED = "DisruptionAllowed";
 
     private DisruptionStatus() {}
 
     /**
-     * What was counted.
+     * The pod counts of a budget.
      *
-     * @param healthy ready pods that are not on their way out
-     * @param desired how many of them are needed
-     * @param expected how many pods there should be
-     * @param disrupted pods whose eviction was allowed and that are not gone yet, with the time of it
+     * @param healthy the ready pods that are not being deleted or evicted
+     * @param desired the required number of healthy pods
+     * @param expected the expected total number of pods
+     * @param disrupted the eviction time of each pod whose eviction was allowed but that still exists
      */
     record Count(int healthy, int desired, int expected, Map<String, String> disrupted) {
 
-        /** None for a budget that expects no pods: its status may just be older than its first pod. */
+        /** A budget that expects no pods allows no disruptions, because its status may predate its first pod. */
         int allowed() {
             return expected <= 0 ? 0 : Math.max(0, healthy - desired);
         }
     }
 
-    /** The status; zeros if it was never written. */
+    /** The budget's status, or an empty status if none was written yet. */
     static PodDisruptionBudgetStatus of(PodDisruptionBudget pdb) {
         return pdb.getStatus() == null ? new PodDisruptionBudgetStatus() : pdb.getStatus();
     }
@@ -42,7 +42,7 @@ final class DisruptionStatus {
         return value == null ? 0 : value;
     }
 
-    /** The budget with this count in its status; empty if it says so already. */
+    /** Returns the budget with this count in its status, or empty if the status is unchanged. */
     static Optional<PodDisruptionBudget> with(PodDisruptionBudget pdb, Count count, String now) {
         Condition condition = count.allowed() > 0
                 ? condition(pdb, true, "SufficientPods", "", now)
@@ -59,7 +59,7 @@ final class DisruptionStatus {
         return changed(pdb, status);
     }
 
-    /** The budget as one that could not be counted: it allows nothing. */
+    /** Returns the budget with a SyncFailed status, which allows no disruptions. */
     static Optional<PodDisruptionBudget> failed(PodDisruptionBudget pdb, String why, String now) {
         PodDisruptionBudgetStatus status = new PodDisruptionBudgetStatusBuilder(of(pdb))
                 .withDisruptionsAllowed(0)
@@ -75,7 +75,7 @@ final class DisruptionStatus {
         return changed(pdb, status);
     }
 
-    /** The budget after one more eviction was allowed. */
+    /** Returns the budget with one more eviction recorded. */
     static PodDisruptionBudget spent(PodDisruptionBudget pdb, String pod, String now) {
         int left = of(pdb).getDisruptionsAllowed() - 1;
         PodDisruptionBudgetStatusBuilder status = new PodDisruptionBudgetStatusBuilder(of(pdb))
@@ -94,7 +94,10 @@ final class DisruptionStatus {
                         new PodDisruptionBudgetBuilder(pdb).withStatus(status).build());
     }
 
-    /** Speaks of the state that was counted; a failed count leaves the one before. */
+    /**
+     * The condition refers to the generation that was counted. After a failed count, the caller keeps the previous
+     * generation.
+     */
     private static Condition condition(PodDisruptionBudget pdb, boolean yes, String reason, String why, String now) {
         String status = yes ? "True" : "False";
         String since = of(pdb).getConditions().stream()

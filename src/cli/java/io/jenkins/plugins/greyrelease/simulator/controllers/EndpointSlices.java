@@ -19,8 +19,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * What the EndpointSlices of a Service should be: at most 100 endpoints each; an endpoint stays in the slice where it
- * is. One slice is kept even without endpoints.
+ * Computes the desired EndpointSlices of a Service. A slice has at most 100 endpoints, and an endpoint stays in its
+ * current slice. One slice is kept even if there are no endpoints.
  */
 final class EndpointSlices {
     static final String SERVICE = "kubernetes.io/service-name";
@@ -29,7 +29,7 @@ final class EndpointSlices {
 
     private EndpointSlices() {}
 
-    /** Whether a change of a pod is none for its endpoints. */
+    /** Whether a pod update leaves the pod's endpoint unchanged. */
     static boolean isSame(Pod before, Pod after) {
         return PodQueries.isReady(before) == PodQueries.isReady(after)
                 && PodQueries.isOver(before) == PodQueries.isOver(after)
@@ -41,10 +41,10 @@ final class EndpointSlices {
     }
 
     /**
-     * The slices as they should be; new ones have no name yet.
+     * Returns the desired slices. New slices have no name yet.
      *
-     * @param pods that the service selects, with an address
-     * @param present its slices as they are
+     * @param pods the pods that the Service selects and that have an IP address
+     * @param present the Service's current slices
      */
     static List<EndpointSlice> of(Service service, List<Pod> pods, List<EndpointSlice> present) {
         Map<String, Endpoint> wanted = new TreeMap<>();
@@ -107,7 +107,7 @@ final class EndpointSlices {
                 .build();
     }
 
-    /** Ready means: ready and not on its way out; serving says ready alone. */
+    /** "Ready" means ready and not terminating. "Serving" means ready, even if terminating. */
     private static Endpoint endpoint(Pod pod, boolean early) {
         boolean ready = PodQueries.isReady(pod);
         boolean terminating = pod.getMetadata().getDeletionTimestamp() != null;

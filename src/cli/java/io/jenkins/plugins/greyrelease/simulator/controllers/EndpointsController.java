@@ -17,18 +17,18 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Keeps the EndpointSlices of every Service with a selector.
+ * Maintains the EndpointSlices of every Service with a selector.
  *
- * <p>Source: {@code endpointslice} of Kubernetes 1.34. Left out: topology hints, dual stack, the tracker that protects
- * against a stale cache of slices (the slices are read live here).
+ * <p>Source: {@code endpointslice} of Kubernetes 1.34. Not simulated: topology hints, dual stack, and the tracker that
+ * guards against a stale slice cache (this class reads slices live).
  */
 public final class EndpointsController extends Controller {
     static final String WHO = "endpointslice-controller";
 
     private final ControllerCache<Service> services;
-    /** Names of the slices of each Service, by its UID. */
+    /** The slice names of each Service, by Service UID. */
     private final Map<String, Set<String>> slices = new HashMap<>();
-    /** Keys of Services by the first label of their selector. */
+    /** Service keys, indexed by the first label of their selector. */
     private final Map<String, Set<String>> selecting = new HashMap<>();
 
     public EndpointsController(ControllerContext context, ControllerCache<Service> services, Supplier<Duration> delay) {
@@ -91,8 +91,8 @@ public final class EndpointsController extends Controller {
     }
 
     /**
-     * A Service is looked up by one label of its selector; null for one that gets no endpoints from here: it selects
-     * nothing, or is only a name for another host.
+     * The selector label under which a Service is indexed. Null if the Service gets no endpoints, because it has no
+     * selector or is of type ExternalName.
      */
     private static String firstLabel(Service service) {
         Map<String, String> selector = service.getSpec().getSelector();
@@ -123,12 +123,12 @@ public final class EndpointsController extends Controller {
                 || each.getStatus().getPodIP() == null);
         Map<String, EndpointSlice> present = present(service);
         String uid = service.getMetadata().getUid();
-        // forgotten while it is written: after a refusal in between it is searched for again
+        // Drop the cached names during the write, so that the slices are listed again if it fails partway.
         slices.remove(uid);
         slices.put(uid, write(present, EndpointSlices.of(service, pods, List.copyOf(present.values()))));
     }
 
-    /** The Service's slices, live; their names are remembered, so that they need not be searched for each time. */
+    /** Reads the Service's slices live. Their names are cached to avoid a list on every sync. */
     private Map<String, EndpointSlice> present(Service service) {
         String namespace = service.getMetadata().getNamespace();
         Map<String, EndpointSlice> result = new TreeMap<>();
@@ -145,7 +145,7 @@ public final class EndpointsController extends Controller {
         return result;
     }
 
-    /** Makes it so; the names of the slices that there are then. */
+    /** Creates, updates and deletes slices to match the desired ones, and returns the resulting slice names. */
     private Set<String> write(Map<String, EndpointSlice> present, List<EndpointSlice> wanted) {
         Set<String> names = new TreeSet<>();
         Map<String, EndpointSlice> superfluous = new TreeMap<>(present);

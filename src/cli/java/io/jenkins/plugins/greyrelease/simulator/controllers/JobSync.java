@@ -20,8 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One look at a Job. Reads live: what a stale cache would do to a Job of one pod is nothing that builds have to
- * survive.
+ * One sync of a Job. It reads live, because the effects of a stale cache on a single-pod Job are irrelevant to builds.
  */
 final class JobSync {
     private final ControllerContext context;
@@ -128,7 +127,7 @@ final class JobSync {
         write(now);
     }
 
-    /** One event of each reason, counted. */
+    /** Records an Event. Events with the same reason are aggregated with a count. */
     private void tell(String reason, String message) {
         String named = name + "." + reason.toLowerCase(java.util.Locale.ROOT);
         Optional<Event> before = context.api().find(Kind.EVENT, namespace, named);
@@ -157,7 +156,7 @@ final class JobSync {
         }
     }
 
-    /** It goes by itself when it has been over for so long. */
+    /** Deletes the Job once {@code ttlSecondsAfterFinished} has elapsed. */
     private void afterwards() {
         Integer after = job.getSpec().getTtlSecondsAfterFinished();
         if (after == null) {

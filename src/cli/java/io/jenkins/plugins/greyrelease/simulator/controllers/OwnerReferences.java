@@ -11,7 +11,7 @@ import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedApi;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Owner references: who controls what, and how that is changed. */
+/** Reads and changes owner references. */
 public final class OwnerReferences {
 
     private OwnerReferences() {}
@@ -47,10 +47,11 @@ public final class OwnerReferences {
     }
 
     /**
-     * Makes {@code reference} the controller of the object, whatever else was written to it in between: upstream sends
-     * a strategic merge patch without a resourceVersion, guarded by the UID alone.
+     * Makes {@code reference} the controller of the object, regardless of concurrent writes. Upstream does the same
+     * with a strategic merge patch that has no resourceVersion and is guarded only by the UID.
      *
-     * @throws KubeException CONFLICT if the name now belongs to another object, INVALID if somebody else controls it
+     * @throws KubeException CONFLICT if the name belongs to another object by then, INVALID if the object has another
+     *     controller
      */
     static <T extends HasMetadata> void adopt(
             SimulatedApi api, String who, Kind<T> kind, T seen, OwnerReference reference) {
@@ -73,7 +74,7 @@ public final class OwnerReferences {
         api.update(who, kind, withOwners(live, owners));
     }
 
-    /** Takes the reference to {@code uid} off the object; an object that is gone or was replaced is let be. */
+    /** Removes the owner reference to {@code uid}. Does nothing if the object was deleted or replaced. */
     static <T extends HasMetadata> void release(SimulatedApi api, String who, Kind<T> kind, T seen, String uid) {
         try {
             T live = api.get(

@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** What controllers ask of a pod. */
+/** Pod state queries for controllers. */
 public final class PodQueries {
 
     private PodQueries() {}
 
-    /** Neither ended nor on its way out. */
+    /** Whether the pod is neither terminated nor terminating. */
     public static boolean isActive(Pod pod) {
         return pod.getMetadata().getDeletionTimestamp() == null && !isOver(pod);
     }
@@ -43,7 +43,7 @@ public final class PodQueries {
         return pod.getMetadata().getDeletionTimestamp() == null && isReady(pod);
     }
 
-    /** Since when the pod has been ready, or null. */
+    /** The time at which the pod became ready, or null. */
     public static Instant readySince(Pod pod) {
         PodCondition ready = readyCondition(pod);
         return ready == null || ready.getLastTransitionTime() == null
@@ -51,7 +51,7 @@ public final class PodQueries {
                 : ApiTimes.parse(ready.getLastTransitionTime());
     }
 
-    /** Ready for {@code minReadySeconds}: the moment of Ready counts in. */
+    /** Whether the pod has been ready for at least {@code minReadySeconds}. */
     public static boolean isAvailable(Pod pod, int minReadySeconds, Instant now) {
         PodCondition ready = readyCondition(pod);
         if (ready == null) {
@@ -64,7 +64,7 @@ public final class PodQueries {
         return since != null && !since.plusSeconds(minReadySeconds).isAfter(now);
     }
 
-    /** How long until the next of these pods gets available, or null if none waits for that. */
+    /** The time until the next of these pods becomes available, or null if none is waiting to. */
     public static Duration nextAvailable(List<Pod> pods, int minReadySeconds, Instant now) {
         Duration next = null;
         for (Pod each : pods) {

@@ -9,7 +9,10 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSetSpec;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSetStatus;
 
-/** Changed copies that share what is not changed; the models' builders would copy every container for each status. */
+/**
+ * Creates modified copies that share their unchanged parts. The model builders would deep-copy every container on each
+ * status update.
+ */
 public final class ShallowCopies {
 
     private ShallowCopies() {}

@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A controller's queue of keys, as client-go has it: a key waits in it at most once, so a burst of changes is one sync;
- * a sync that fails comes back with a growing delay.
+ * A controller's queue of keys, modelled on client-go's. A key is queued at most once, so a burst of changes causes one
+ * sync. A failed sync is retried with exponential backoff.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Threads: the simulation thread only.
  */
 public final class WorkQueue {
     private static final Duration FIRST_RETRY = Duration.ofMillis(5);
@@ -32,8 +32,8 @@ public final class WorkQueue {
     private int generation;
 
     /**
-     * @param delay how long a key waits before its sync; asked anew for each
-     * @param sync handles one key; a {@link KubeException} brings the key back later
+     * @param delay the delay before a key is synced; the supplier is called for each key
+     * @param sync handles one key; if it throws a {@link KubeException}, the key is retried later
      */
     public WorkQueue(Scheduler time, Supplier<Duration> delay, Consumer<String> sync) {
         this.time = time;
@@ -41,7 +41,7 @@ public final class WorkQueue {
         this.sync = sync;
     }
 
-    /** After so many failures in a row a key is dropped until something changes. */
+    /** Sets the number of consecutive failures after which a key is dropped until it is added again. */
     public void dropAfter(int retries) {
         maxRetries = retries;
     }
@@ -83,7 +83,7 @@ public final class WorkQueue {
         delay = newDelay;
     }
 
-    /** Keys still come in, but none is handled until {@link #go}. */
+    /** Pauses processing until {@link #go}. Keys can still be added. */
     public void stop() {
         stopped = true;
     }
@@ -93,7 +93,7 @@ public final class WorkQueue {
         new ArrayList<>(waiting).forEach(this::schedule);
     }
 
-    /** Forgets everything, as a process that died. */
+    /** Discards all state, to simulate a process restart. */
     public void clear() {
         generation++;
         waiting.clear();

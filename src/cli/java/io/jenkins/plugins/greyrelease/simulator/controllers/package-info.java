@@ -1,2 +1,2 @@
-/** What the controllers of a simulated cluster share; endpoints, Jobs and disruption budgets. */
+/** Shared infrastructure for simulated controllers, and the controllers for endpoints, Jobs and disruption budgets. */
 package io.jenkins.plugins.greyrelease.simulator.controllers;

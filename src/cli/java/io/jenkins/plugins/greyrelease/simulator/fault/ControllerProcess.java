@@ -28,17 +28,17 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The life of one controller process. What it runs gets its clusters and its scheduler from here; when it dies, no
- * request leaves, no answer or event arrives and no timer fires any more, while the clusters live on. A process that is
- * started again is a new lifeline over the same clusters.
+ * A simulated controller process that can be killed. Code in the process gets its clusters and its scheduler from this
+ * class. After the process dies, it sends no requests, receives no responses or events, and its timers do not fire,
+ * while the clusters keep running. A restarted process is a new instance over the same clusters.
  */
 public final class ControllerProcess {
 
-    /** When a process dies, seen from one of its calls. */
+    /** The point at which a process dies, relative to one of its calls. */
     public enum Moment {
         /** The request is not sent, unless {@link #deliverLate} sends it. */
         BEFORE,
-        /** The request is carried out; its answer finds nobody. */
+        /** The request is executed, but the response is never received. */
         AFTER
     }
 
@@ -53,32 +53,32 @@ public final class ControllerProcess {
     private int counted;
     private volatile boolean dead;
 
-    /** One that keeps all its calls. */
+    /** Creates a process that records all its calls. */
     public ControllerProcess() {
         heard = calls::add;
     }
 
     /**
-     * One that lives too long for that.
+     * Creates a long-lived process that does not record its calls.
      *
-     * @param heard gets each of its calls
+     * @param heard receives each call
      */
     public ControllerProcess(Consumer<PortCall> heard) {
         this.heard = heard;
     }
 
     /**
-     * Plans the death of the process; replaces an earlier plan.
+     * Schedules the death of the process, replacing any earlier schedule.
      *
-     * @param counted which calls count, such as {@link Fault#WRITES}
-     * @param number at which of them, from 1, counted from now
+     * @param counted selects the calls to count, such as {@link Fault#WRITES}
+     * @param number the counted call at which to die, where 1 is the next one
      */
     public void dieAt(Predicate<PortCall> counted, int number, Moment moment) {
         planned = new Death(counted, number, moment);
         this.counted = 0;
     }
 
-    /** Dies now. */
+    /** Kills the process immediately. */
     public void die() {
         if (!dead) {
             dead = true;
@@ -87,10 +87,10 @@ public final class ControllerProcess {
     }
 
     /**
-     * Lets the call arrive that the process died {@link Moment#BEFORE}, as one does that a proxy or an admission
-     * webhook has held up.
+     * Delivers the call that the process died {@link Moment#BEFORE}, as if a proxy or an admission webhook had delayed
+     * it.
      *
-     * @return what the cluster answers, which the process never hears
+     * @return the cluster's response, which the process never receives
      */
     public CompletableFuture<?> deliverLate() {
         if (unsent == null) {
@@ -99,44 +99,43 @@ public final class ControllerProcess {
         return unsent.get();
     }
 
-    /** Runs when the process dies, at that very moment. */
+    /** Registers a callback that runs synchronously when the process dies. */
     public void onDeath(Runnable mourner) {
         mourners.add(mourner);
     }
 
-    /** How many watches and logs it has open. */
+    /** The number of open watches and log streams. */
     public int watches() {
         return watches.get();
     }
 
-    /** Whether the process lives. */
     public boolean alive() {
         return !dead;
     }
 
-    /** The calls the process has made, the one it died before included. */
+    /** The calls that the process has made, including an unsent call before which it died. */
     public List<PortCall> calls() {
         return List.copyOf(calls);
     }
 
-    /** The cluster as the process reaches it. */
+    /** Wraps a cluster so that its calls stop when the process dies. */
     public Cluster cluster(Cluster inner) {
         return new Reached(inner);
     }
 
-    /** The fleet as this process reaches it. */
+    /** Wraps all clusters of a fleet, see {@link #cluster}. */
     public Fleet fleet(Fleet inner) {
         return new Fleet(inner.members().stream()
                 .map(member -> new FleetMember(member.spec(), cluster(member.cluster())))
                 .toList());
     }
 
-    /** The scheduler as the process has it. */
+    /** Wraps a scheduler so that its tasks stop when the process dies. */
     public Scheduler scheduler(Scheduler inner) {
         return new Own(inner);
     }
 
-    /** Whether this is the call of the planned death. */
+    /** Records the call, and returns whether the process is scheduled to die at it. */
     private boolean lastCall(PortCall call) {
         heard.accept(call);
         return planned != null && planned.counted().test(call) && ++counted == planned.number();
@@ -193,7 +192,7 @@ public final class ControllerProcess {
                             source, new Hearing(listener)));
         }
 
-        /** What goes on until the process dies. */
+        /** Opens a stream that is closed when the process dies. */
         private Watch open(PortCall call, Supplier<Watch> opening) {
             if (dead) {
                 return () -> {};

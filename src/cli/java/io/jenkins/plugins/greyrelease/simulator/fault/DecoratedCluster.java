@@ -14,7 +14,7 @@ import io.jenkins.plugins.greyrelease.kube.WriteOptions;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** A cluster behind something that happens to every call alike. */
+/** A cluster decorator that intercepts all calls in one method. */
 abstract class DecoratedCluster implements Cluster {
 
     private final Cluster inner;
@@ -23,7 +23,7 @@ abstract class DecoratedCluster implements Cluster {
         this.inner = inner;
     }
 
-    /** Sends the call on, or does not. */
+    /** Intercepts a call, and may or may not forward it. */
     abstract <R> CompletableFuture<R> pass(PortCall call, Supplier<CompletableFuture<R>> send);
 
     final Cluster inner() {

@@ -5,22 +5,22 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /**
- * Something that goes wrong with some of the calls.
+ * A fault that is injected into some API calls.
  *
- * @param where the calls it may hit
- * @param probability that it hits one of these, 0 to 1
- * @param times how often it hits before it is over; {@link Integer#MAX_VALUE} for no end
- * @param effect what it does
+ * @param where selects the eligible calls
+ * @param probability the probability, 0 to 1, that an eligible call is affected
+ * @param times the number of affected calls after which the fault ends, or {@link Integer#MAX_VALUE} for no limit
+ * @param effect the effect on a call
  */
 public record Fault(Predicate<PortCall> where, double probability, int times, FaultEffect effect) {
 
     /** Every call. */
     public static final Predicate<PortCall> ANY = call -> true;
 
-    /** Every call that changes something. */
+    /** Every call that modifies the cluster. */
     public static final Predicate<PortCall> WRITES = PortCall::write;
 
-    /** Every call that admission webhooks are asked about: writes, and those that are only tried. */
+    /** Every call that passes through admission webhooks: writes and dry runs. */
     public static final Predicate<PortCall> ADMITTED = call -> call.write() || call.dryRun();
 
     public Fault {
@@ -30,22 +30,22 @@ public record Fault(Predicate<PortCall> where, double probability, int times, Fa
         }
     }
 
-    /** A fault that hits every call it may hit. */
+    /** Creates a fault that affects every eligible call. */
     public static Fault always(Predicate<PortCall> where, FaultEffect effect) {
         return new Fault(where, 1, Integer.MAX_VALUE, effect);
     }
 
-    /** The same fault, hitting only some of the calls. */
+    /** Returns a copy that affects eligible calls with the given probability. */
     public Fault withProbability(double newProbability) {
         return new Fault(where, newProbability, times, effect);
     }
 
-    /** The same fault, over after so many hits. */
+    /** Returns a copy that ends after the given number of affected calls. */
     public Fault times(int newTimes) {
         return new Fault(where, probability, newTimes, effect);
     }
 
-    /** 409: somebody else was faster. */
+    /** 409: another client modified the object first. */
     public static FaultEffect conflict() {
         return new FaultEffect.Refuse(
                 Reason.CONFLICT,
@@ -54,23 +54,23 @@ public record Fault(Predicate<PortCall> where, double probability, int times, Fa
                 null);
     }
 
-    /** 429 with {@code Retry-After}, or without if it is null. */
+    /** 429, with a {@code Retry-After} header unless the argument is null. */
     public static FaultEffect tooManyRequests(Duration retryAfter) {
         return new FaultEffect.Refuse(
                 Reason.TOO_MANY_REQUESTS, 429, "too many requests, please try again later", retryAfter);
     }
 
-    /** 500: the server is in trouble. */
+    /** 500: an internal server error. */
     public static FaultEffect serverError() {
         return new FaultEffect.Refuse(Reason.SERVER_ERROR, 500, "etcdserver: leader changed", null);
     }
 
-    /** 403: a right was taken away, or the credentials have expired. */
+    /** 403: a permission was revoked, or the credentials have expired. */
     public static FaultEffect forbidden() {
         return new FaultEffect.Refuse(Reason.FORBIDDEN, 403, "forbidden", null);
     }
 
-    /** Slower by this much, half on the way there and half on the way back. */
+    /** Adds latency, split equally between the request and the response. */
     public static FaultEffect slow(Duration extra) {
         Duration half = extra.dividedBy(2);
         return new FaultEffect.Delay(half, extra.minus(half));

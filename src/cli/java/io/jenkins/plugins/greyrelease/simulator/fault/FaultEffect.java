@@ -3,38 +3,38 @@ package io.jenkins.plugins.greyrelease.simulator.fault;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import java.time.Duration;
 
-/** What a fault does to a call. */
+/** The effect of a fault on a call. */
 public sealed interface FaultEffect {
 
     /**
-     * The server refuses; nothing is done.
+     * The server rejects the request without executing it.
      *
-     * @param status HTTP status
-     * @param retryAfter null if the server does not say
+     * @param status the HTTP status
+     * @param retryAfter null if the server sends no Retry-After
      */
     record Refuse(Reason reason, int status, String answer, Duration retryAfter) implements FaultEffect {}
 
-    /** Somebody on the way, such as a proxy without a server behind it, finds no such page; nothing is done. */
+    /** An intermediary, such as a proxy without a backend, returns 404. The request is not executed. */
     record NotThere() implements FaultEffect {}
 
     /**
-     * Admission webhooks take their time before the write is done. A client that hangs up meanwhile cancels it.
+     * Admission webhooks delay the write. If the client disconnects in the meantime, the write is cancelled.
      *
-     * @param length how long all of them take
+     * @param length the total delay of all webhooks
      */
     record Admission(Duration length) implements FaultEffect {}
 
-    /** The request never arrives: a timeout, nothing is done. */
+    /** The request never arrives. The call times out and has no effect. */
     record LoseRequest() implements FaultEffect {}
 
-    /** The request is carried out, its answer never arrives: a timeout, although it is done. */
+    /** The request is executed, but the response never arrives, so the call times out. */
     record LoseAnswer() implements FaultEffect {}
 
     /**
-     * Takes longer. What takes longer than the port's timeout is a timeout; the write may land after it.
+     * Adds latency. A call that exceeds the client's timeout fails, but its write may still be applied later.
      *
-     * @param there extra time until the server has the request
-     * @param back extra time until the answer is back
+     * @param there the extra latency of the request
+     * @param back the extra latency of the response
      */
     record Delay(Duration there, Duration back) implements FaultEffect {}
 }

@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lets each fault of a rehearsal begin when its time or its batch comes, and end when it has lasted.
+ * Starts each fault of a rehearsal at its time or batch, and ends it after its duration.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Threads: the simulation thread only.
  */
 public final class FaultPlan {
 
-    /** Hears of faults; for traces and the live view. */
+    /** Is notified of faults, for traces and the live view. */
     @FunctionalInterface
     public interface Listener {
-        /** The fault began, or ended, in this cluster. */
+        /** Called when a fault starts or ends in a cluster. */
         void fault(String cluster, FaultSpec fault, boolean begins);
     }
 
@@ -29,7 +29,7 @@ public final class FaultPlan {
 
     /**
      * @param targets all clusters of the rehearsal
-     * @param listener told at the moment of each beginning and end
+     * @param listener notified when each fault starts and ends
      */
     public FaultPlan(Scheduler time, List<? extends FaultTarget> targets, Listener listener) {
         this.time = time;
@@ -37,7 +37,10 @@ public final class FaultPlan {
         this.listener = listener;
     }
 
-    /** Takes faults up; those at a time already past, zero included, begin before this returns. */
+    /**
+     * Schedules the faults. Faults that are already due, including those at time zero, start before this method
+     * returns.
+     */
     public void start(List<FaultSpec> faults) {
         for (FaultSpec fault : faults) {
             if (fault.when().trigger() instanceof At at) {
@@ -54,7 +57,7 @@ public final class FaultPlan {
     }
 
     /**
-     * A batch of an app's release starts in a cluster; each fault that waits for it begins, once.
+     * Called when a batch starts in a cluster. Starts each fault that is waiting for that batch, at most once.
      *
      * @param app {@code namespace/name}
      */
@@ -68,13 +71,13 @@ public final class FaultPlan {
         due.forEach(this::begin);
     }
 
-    /** Ends every fault that goes on and forgets those to come: after this a release must reach its end. */
+    /** Ends all active faults and drops those waiting for a batch. After this, a release must be able to finish. */
     public void endAll() {
         waiting.clear();
         List.copyOf(open).forEach(Runnable::run);
     }
 
-    /** The faults whose batch has not come. */
+    /** The faults whose batch has not started yet. */
     public List<FaultSpec> waiting() {
         return List.copyOf(waiting);
     }

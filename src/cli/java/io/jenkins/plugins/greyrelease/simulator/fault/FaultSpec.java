@@ -5,47 +5,48 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A fault that a rehearsal is asked to show, as {@code --fault} names it. {@link FaultSyntax} reads and explains it.
+ * A fault to inject into a rehearsal, as specified by {@code --fault}. {@link FaultSyntax} parses and documents the
+ * syntax.
  */
 public sealed interface FaultSpec {
 
-    /** When and where. */
+    /** The fault's timing and cluster. */
     When when();
 
-    /** What happens, for a log: {@code cluster gd9-b is down}. */
+    /** A description for logs, such as {@code cluster gd9-b is down}. */
     String says();
 
-    /** Whose batches start it, {@code namespace/name}; empty: any app's. */
+    /** The app whose batches trigger the fault, as {@code namespace/name}, or empty for any app. */
     default Optional<String> app() {
         return Optional.empty();
     }
 
-    /** What starts a fault. */
+    /** The condition that starts a fault. */
     sealed interface Trigger {}
 
-    /** Virtual time since the beginning of the rehearsal. */
+    /** Triggers at a virtual time after the start of the rehearsal. */
     record At(Duration time) implements Trigger {}
 
     /**
-     * The start of this batch: in the fault's cluster, or, for a fault without one, wherever it starts first.
+     * Triggers when a batch starts in the fault's cluster or, if the fault has none, in any cluster.
      *
      * @param number 1 or more
      */
     record AtBatch(int number) implements Trigger {}
 
     /**
-     * When and where.
+     * The timing and scope of a fault.
      *
-     * @param trigger what starts it
-     * @param lasting empty: to the end
-     * @param cluster empty: every cluster
+     * @param trigger the condition that starts it
+     * @param lasting its duration, or empty to last until the end
+     * @param cluster its cluster, or empty for every cluster
      */
     record When(Trigger trigger, Optional<Duration> lasting, Optional<String> cluster) {
-        /** From the beginning to the end, everywhere. */
+        /** Active in all clusters for the whole rehearsal. */
         public static final When ALWAYS = new When(new At(Duration.ZERO), Optional.empty(), Optional.empty());
     }
 
-    /** What is wrong with the new image. */
+    /** The ways in which the new image can be broken. */
     enum Broken {
         NEVER_PULLS,
         NEVER_READY,
@@ -55,9 +56,9 @@ public sealed interface FaultSpec {
     }
 
     /**
-     * The image being released does not work.
+     * The new image is broken.
      *
-     * @param after how long a container of it runs before it crashes; zero unless it crashes
+     * @param after how long a container runs before it crashes; zero unless it crashes
      */
     record BrokenImage(Broken how, Duration after, When when) implements FaultSpec {
         @Override
@@ -72,7 +73,7 @@ public sealed interface FaultSpec {
         }
     }
 
-    /** The image being released takes so long to come up. */
+    /** The new image takes the given time to start. */
     record SlowStart(Duration startUp, When when) implements FaultSpec {
         @Override
         public String says() {
@@ -80,7 +81,7 @@ public sealed interface FaultSpec {
         }
     }
 
-    /** Nodes stop: those that run most of the app's pods first. */
+    /** Nodes go down, starting with those that run the most pods of the app. */
     record NodeLoss(int nodes, When when) implements FaultSpec {
         @Override
         public String says() {
@@ -88,7 +89,7 @@ public sealed interface FaultSpec {
         }
     }
 
-    /** The cluster of {@link #when} cannot be reached; its pods go on. */
+    /** The cluster in {@link #when} is unreachable, but its pods keep running. */
     record ClusterDown(When when) implements FaultSpec {
         @Override
         public String says() {
@@ -96,7 +97,7 @@ public sealed interface FaultSpec {
         }
     }
 
-    /** Every call takes so much longer. */
+    /** Every API call has the given extra latency. */
     record SlowApi(Duration extra, When when) implements FaultSpec {
         @Override
         public String says() {
@@ -104,7 +105,7 @@ public sealed interface FaultSpec {
         }
     }
 
-    /** Admission webhooks take so long with every write. */
+    /** Admission webhooks delay every write by the given time. */
     record SlowWrites(Duration length, When when) implements FaultSpec {
         @Override
         public String says() {
@@ -112,7 +113,7 @@ public sealed interface FaultSpec {
         }
     }
 
-    /** What comes back; 404 is that of a proxy. */
+    /** The injected error response. The 404 simulates a proxy. */
     enum Answer {
         NOT_THERE("404"),
         /** 409 on writes. */
@@ -121,7 +122,7 @@ public sealed interface FaultSpec {
         TOO_MANY_REQUESTS("429"),
         /** 500. */
         SERVER_ERROR("500"),
-        /** No answer, although the write was done. */
+        /** No response, although the write was applied. */
         TIMEOUT("timeout");
 
         private final String written;
@@ -130,16 +131,16 @@ public sealed interface FaultSpec {
             this.written = written;
         }
 
-        /** As {@code --fault} has it. */
+        /** The spelling in {@code --fault}. */
         public String written() {
             return written;
         }
     }
 
     /**
-     * Some calls fail.
+     * Some API calls fail.
      *
-     * @param rate share of the calls, above 0 to 1
+     * @param rate the fraction of calls, greater than 0 and at most 1
      */
     record ApiErrors(Answer answer, double rate, When when) implements FaultSpec {
         @Override
@@ -148,7 +149,7 @@ public sealed interface FaultSpec {
         }
     }
 
-    /** The namespace may have only so many pods. */
+    /** A quota limits the number of pods in the namespace. */
     record Quota(int pods, When when) implements FaultSpec {
         @Override
         public String says() {
@@ -156,21 +157,21 @@ public sealed interface FaultSpec {
         }
     }
 
-    /** What somebody else does to the app. */
+    /** The changes that another client can make to the app. */
     enum EditKind {
         /** Scales the stable Deployment. */
         SCALE("scales the app to %d"),
-        /** Sets another image on it. */
+        /** Changes the stable Deployment's image. */
         IMAGE("changes the app's image"),
-        /** Adds a label to its pod template. */
+        /** Adds a label to the stable Deployment's pod template. */
         LABELS("adds a label to the app's pods"),
-        /** Pauses it. */
+        /** Pauses the stable Deployment. */
         PAUSE("pauses the Deployment"),
-        /** Deletes it. */
+        /** Deletes the stable Deployment. */
         DELETE("deletes the Deployment"),
         /** Deletes the canary. */
         DELETE_CANARY("deletes the canary"),
-        /** Sets another maximum on the HPA. */
+        /** Changes the HPA's maxReplicas. */
         HPA_MAX("sets the autoscaler's maximum to %d"),
         /** Deletes the HPA. */
         HPA_DELETE("deletes the autoscaler");
@@ -185,31 +186,31 @@ public sealed interface FaultSpec {
             return says;
         }
 
-        /** As {@code --fault} has it, such as {@code hpa-max}. */
+        /** The spelling in {@code --fault}, such as {@code hpa-max}. */
         public String written() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
-        /** Whether it needs a number. */
+        /** Whether this edit takes a numeric argument. */
         public boolean takesNumber() {
             return this == SCALE || this == HPA_MAX;
         }
     }
 
     /**
-     * Somebody else changes the app.
+     * Another client changes the app.
      *
-     * @param number replicas or maximum; 0 where it means nothing
-     * @param app whose, {@code namespace/name}; empty: each app that is released
+     * @param number the replicas or maxReplicas, or 0 if not applicable
+     * @param app the app as {@code namespace/name}, or empty for every app being released
      */
     record Edit(EditKind kind, int number, When when, Optional<String> app) implements FaultSpec {
 
-        /** Of each app that is released. */
+        /** Creates an edit of every app being released. */
         public Edit(EditKind kind, int number, When when) {
             this(kind, number, when, Optional.empty());
         }
 
-        /** The same of one app, {@code namespace/name}. */
+        /** Returns a copy that applies only to the given app, as {@code namespace/name}. */
         public Edit of(String one) {
             return new Edit(kind, number, when, Optional.of(one));
         }
@@ -221,7 +222,7 @@ public sealed interface FaultSpec {
         }
     }
 
-    /** What an operator can ask of the releases that are under way. */
+    /** The commands that an operator can give to releases in progress. */
     enum Order {
         PAUSE,
         RESUME,
@@ -229,13 +230,13 @@ public sealed interface FaultSpec {
         ROLLBACK,
         ABORT;
 
-        /** As {@code --fault} has it. */
+        /** The spelling in {@code --fault}. */
         public String written() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** An operator steers the releases that are under way; a pause that lasts is followed by a resume. */
+    /** An operator sends a command to the releases in progress. A pause with a duration is followed by a resume. */
     record Operate(Order order, When when) implements FaultSpec {
         @Override
         public String says() {
@@ -243,7 +244,7 @@ public sealed interface FaultSpec {
         }
     }
 
-    /** What another system does. */
+    /** The failures of external systems. */
     enum Trouble {
         SONAR_ERROR("sonar", "error", "the quality gate is not passed"),
         SONAR_NONE("sonar", "none", "no project has a quality gate"),
@@ -271,13 +272,13 @@ public sealed interface FaultSpec {
             return system;
         }
 
-        /** As {@code --fault} has it behind {@code =}. */
+        /** The value after {@code =} in {@code --fault}. */
         public String written() {
             return written;
         }
     }
 
-    /** A system that is no cluster does what it should not. */
+    /** A failure of an external system other than a cluster. */
     record Elsewhere(Trouble trouble, When when) implements FaultSpec {
         @Override
         public String says() {
@@ -286,7 +287,7 @@ public sealed interface FaultSpec {
     }
 
     /**
-     * A registry does what it should not.
+     * A failure of a registry.
      *
      * @param registry its name in the fleet
      */

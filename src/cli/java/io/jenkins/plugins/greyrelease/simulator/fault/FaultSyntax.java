@@ -17,10 +17,10 @@ import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How faults are written on the command line. */
+/** Parses the command-line syntax of faults. */
 public final class FaultSyntax {
 
-    /** What {@code --fault} takes, for help texts and errors. */
+    /** The syntax of {@code --fault}, for help and error messages. */
     public static final String GRAMMAR = """
         broken-image[:never-pulls|:never-ready|:crashes-after=2m]   the image being released does not work
         broken-image:init-fails                                     an init container of the new version fails
@@ -80,7 +80,7 @@ public final class FaultSyntax {
 
     private FaultSyntax() {}
 
-    /** A value that does not fit; the message says what would. */
+    /** Thrown for an invalid value. The message describes the valid values. */
     static final class Misfit extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -90,12 +90,12 @@ public final class FaultSyntax {
     }
 
     /**
-     * Reads faults, such as {@code broken-image}, {@code cluster-down=gd9-b@batch:2+5m} or {@code load=x3@10m}.
+     * Parses faults such as {@code broken-image}, {@code cluster-down=gd9-b@batch:2+5m} or {@code load=x3@10m}.
      *
-     * @param texts each one fault
+     * @param texts one string per fault
      * @param clusters the names of the rehearsal's clusters
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException that lists all that is wrong, with the nearest
-     *     known names and the grammar
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all errors, with spelling suggestions
+     *     and the grammar
      */
     public static List<FaultSpec> parse(List<String> texts, Collection<String> clusters) {
         Problems problems = new Problems();
@@ -175,7 +175,7 @@ public final class FaultSyntax {
         };
     }
 
-    /** {@code 90s}, {@code 2m}, {@code 500ms}: the longest unit that needs no fraction. */
+    /** Formats a duration in the largest unit that needs no fraction: {@code 90s}, {@code 2m}, {@code 500ms}. */
     static String shown(Duration duration) {
         long millis = duration.toMillis();
         if (millis % 1000 != 0) {

@@ -1,12 +1,12 @@
 package io.jenkins.plugins.greyrelease.simulator.fault;
 
-/** What can be done to one simulated cluster, or to the releases as a whole. */
+/** A target of fault injection: one simulated cluster, or the releases as a whole. */
 public interface FaultTarget {
 
-    /** The cluster's name; empty for what is done to releases. */
+    /** The cluster's name, or an empty string if the target is the releases. */
     String cluster();
 
-    /** Whether the fault is one for this target. */
+    /** Whether the fault applies to this target. */
     default boolean takes(FaultSpec fault) {
         return !(fault instanceof FaultSpec.Operate)
                 && !(fault instanceof FaultSpec.Elsewhere)
@@ -15,9 +15,9 @@ public interface FaultTarget {
     }
 
     /**
-     * Lets the fault begin, now.
+     * Starts the fault immediately.
      *
-     * @return what ends it again; does nothing for a fault that cannot be taken back, such as somebody's edit
+     * @return an action that ends the fault; a no-op for a fault that cannot be undone, such as an external edit
      */
     Runnable begin(FaultSpec fault);
 }

@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What stands behind a fault's name, with its {@code =} or {@code :}; empty if nothing does. */
+/**
+ * Parses the value after a fault's name. The value includes its leading {@code =} or {@code :}, and is empty if absent.
+ */
 final class FaultValues {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
     private static final Pattern FACTOR = Pattern.compile("=x(\\d{1,4}(?:\\.\\d{1,3})?)");

@@ -21,10 +21,10 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * A cluster whose network and server can be in trouble: down, slow, refusing, silent. Every fault is switched on and
- * off by a call at the (virtual) time at which it is to happen; chance comes from the seed alone.
+ * A cluster client with injectable network and server faults: outages, latency, errors and stalled watches. Each fault
+ * is switched on and off by a call at the relevant virtual time. All randomness comes from the seed.
  *
- * <p>Not thread-safe: of one simulation, on its thread.
+ * <p>Not thread-safe: use only on the simulation thread.
  */
 public final class FaultyCluster extends DecoratedCluster {
 
@@ -43,16 +43,14 @@ public final class FaultyCluster extends DecoratedCluster {
     private boolean silent;
     private double repetition;
 
-    /**
-     * @param random decides whom a fault hits; drawn from once
-     */
+    /** @param random selects the calls that a fault affects; one value is drawn */
     public FaultyCluster(Cluster inner, Scheduler time, RandomGenerator random) {
         super(inner);
         this.time = time;
         this.random = new SplittableRandom(random.nextLong());
     }
 
-    /** A fault that is on. */
+    /** A handle for an active fault. */
     public final class Active {
         private final Fault fault;
         private int hits;
@@ -61,12 +59,12 @@ public final class FaultyCluster extends DecoratedCluster {
             this.fault = fault;
         }
 
-        /** Switches it off; harmless if it is over. */
+        /** Ends the fault. Has no effect if it has already ended. */
         public void end() {
             faults.remove(this);
         }
 
-        /** How many calls it has hit. */
+        /** The number of calls that the fault has affected. */
         public int hits() {
             return hits;
         }
@@ -78,14 +76,14 @@ public final class FaultyCluster extends DecoratedCluster {
         }
     }
 
-    /** Switches a fault on. Of several that hit a call, the one that was switched on first counts. */
+    /** Starts a fault. If several faults match a call, the one that was started first applies. */
     public Active begin(Fault fault) {
         Active active = new Active(fault);
         faults.add(active);
         return active;
     }
 
-    /** Switches a fault on for a while. */
+    /** Starts a fault for the given duration. */
     public Active begin(Fault fault, Duration length) {
         Active active = begin(fault);
         time.after(length, active::end);
@@ -93,8 +91,8 @@ public final class FaultyCluster extends DecoratedCluster {
     }
 
     /**
-     * Cuts the connection: answers under way are lost, watches break, every call is UNREACHABLE. What had reached the
-     * server is done.
+     * Cuts the connection. In-flight responses are lost, watches break, and every call fails with UNREACHABLE. Requests
+     * that have already reached the server are still executed.
      */
     public void down() {
         down = true;
@@ -103,17 +101,16 @@ public final class FaultyCluster extends DecoratedCluster {
         breakWatches(Reason.UNREACHABLE, 0, "connection lost");
     }
 
-    /** The cluster can be reached again. */
+    /** Restores the connection. */
     public void up() {
         down = false;
     }
 
-    /** Whether it is cut off. */
     public boolean isDown() {
         return down;
     }
 
-    /** How long the client waits for any answer; at the beginning as long as the real one. */
+    /** Sets the client's timeout for all calls. The defaults are those of the real client. */
     public void timeout(Duration newTimeout) {
         readTimeout = newTimeout;
         writeTimeout = newTimeout;
@@ -129,28 +126,28 @@ public final class FaultyCluster extends DecoratedCluster {
         breakWatches(Reason.EXPIRED, 410, "too old resource version");
     }
 
-    /** Holds the events of all watches back, as a stale cache does, until {@link #resumeWatches}. */
+    /** Buffers the events of all watches until {@link #resumeWatches}, to simulate a stale cache. */
     public void stallWatches() {
         silent = true;
     }
 
-    /** Delivers what was held back, in order, and everything from now on. */
+    /** Delivers the buffered events in order, and resumes normal delivery. */
     public void resumeWatches() {
         silent = false;
         List.copyOf(watches).forEach(FaultyWatch::release);
     }
 
-    /** Tells each event again, with this probability, within the next second: twice, and after newer ones. */
+    /** With the given probability, redelivers each event within the next second, possibly after newer events. */
     public void repeatEvents(double probability) {
         repetition = probability;
     }
 
-    /** Hears of every call that a fault of {@link #begin(Fault)} hits. */
+    /** Sets a listener for every call that is affected by a fault from {@link #begin(Fault)}. */
     public void onHit(BiConsumer<PortCall, FaultEffect> listener) {
         onHit = listener;
     }
 
-    /** Ends everything: faults, outage, silence, repetition. */
+    /** Ends all faults, the outage, watch stalls and event redelivery. */
     public void heal() {
         faults.clear();
         repetition = 0;
@@ -232,7 +229,7 @@ public final class FaultyCluster extends DecoratedCluster {
                 }
             });
         } else if (effect instanceof FaultEffect.LoseAnswer) {
-            // Its answer is nobody's any more; the timeout ends the call.
+            // The response is discarded, so the call times out.
             send.get();
         }
         return answer;
@@ -252,7 +249,7 @@ public final class FaultyCluster extends DecoratedCluster {
         return silent;
     }
 
-    /** When the event is to be told again; null for never. */
+    /** The delay after which to redeliver an event, or null for no redelivery. */
     Duration repeat() {
         boolean again = repetition > 0 && random.nextDouble() < repetition;
         return again ? Duration.ofMillis(random.nextInt(1000)) : null;
@@ -278,7 +275,7 @@ public final class FaultyCluster extends DecoratedCluster {
         return null;
     }
 
-    /** Cuts all logs that are followed. */
+    /** Breaks all open log streams. */
     public void cutLogs() {
         KubeException cause = new KubeException(name(), "read a log", Reason.UNREACHABLE, 0, "connection lost");
         List.copyOf(logs).forEach(log -> time.after(REFUSAL, () -> log.end(cause)));

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The log of a container, which can break. */
+/** A container log stream that can be broken on demand. */
 final class FaultyLog implements Watch, LogListener {
     private final Consumer<FaultyLog> forget;
     private final LogListener listener;
@@ -26,7 +26,7 @@ final class FaultyLog implements Watch, LogListener {
         }
     }
 
-    /** Breaks it. */
+    /** Closes the stream with an error. */
     void end(KubeException cause) {
         closed(Optional.of(cause));
     }

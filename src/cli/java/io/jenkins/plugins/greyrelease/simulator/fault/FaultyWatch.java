@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** A watch that can fall silent, repeat itself and break. */
+/** A watch that can stall, deliver duplicate events and break. */
 final class FaultyWatch<T> implements Watch, WatchListener<T> {
 
     private final FaultyCluster cluster;
@@ -28,7 +28,7 @@ final class FaultyWatch<T> implements Watch, WatchListener<T> {
         }
     }
 
-    /** Breaks it. */
+    /** Closes the watch with an error. */
     void end(KubeException cause) {
         if (!over) {
             close();
@@ -36,7 +36,7 @@ final class FaultyWatch<T> implements Watch, WatchListener<T> {
         }
     }
 
-    /** Delivers what was held back. */
+    /** Delivers the buffered events. */
     void release() {
         while (!over && !held.isEmpty()) {
             held.removeFirst().run();

@@ -4,7 +4,7 @@ import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 import java.time.Duration;
 
-/** What calls in trouble fail with, as the real client has it. */
+/** Creates the exceptions for injected faults, matching those of the real client. */
 final class InjectedErrors {
     private InjectedErrors() {}
 
@@ -17,7 +17,7 @@ final class InjectedErrors {
                 call.cluster(), call.doing(), Reason.TIMEOUT, 0, "no answer within " + after.toSeconds() + " s");
     }
 
-    /** What the call fails with at once; null if it does not. */
+    /** The exception with which the call fails immediately, or null if it does not. */
     static KubeException refusal(PortCall call, FaultEffect effect) {
         if (effect instanceof FaultEffect.Refuse refuse) {
             return new KubeException(
@@ -29,7 +29,7 @@ final class InjectedErrors {
                     refuse.retryAfter());
         }
         if (effect instanceof FaultEffect.NotThere) {
-            // of what every API server serves, such a 404 is trouble on the way
+            // For a kind that every API server serves, this 404 must come from an intermediary.
             Reason reason = call.kind().everywhere() ? Reason.SERVER_ERROR : Reason.NOT_FOUND;
             return new KubeException(call.cluster(), call.doing(), reason, 404, "404 page not found");
         }

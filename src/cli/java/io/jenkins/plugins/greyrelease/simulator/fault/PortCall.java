@@ -4,18 +4,18 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import java.util.Set;
 
 /**
- * One call through the port.
+ * One call to a cluster's API.
  *
- * @param cluster name of the cluster
+ * @param cluster the cluster's name
  * @param verb {@code get list watch create update patch scale delete evict log}
- * @param namespace null for all, or for kinds without
- * @param name null for list and watch, and for objects without a name yet
- * @param dryRun whether nothing is to be stored
+ * @param namespace null for all namespaces or for cluster-scoped kinds
+ * @param name null for list and watch, and for objects that have no name yet
+ * @param dryRun whether the call is a dry run
  */
 public record PortCall(String cluster, String verb, Kind<?> kind, String namespace, String name, boolean dryRun) {
 
     private static final Set<String> READS = Set.of("get", "list", "watch", "log");
-    /** Created to be answered, and never stored. */
+    /** Review kinds, whose creation returns a result and stores nothing. */
     private static final Set<Kind<?>> QUESTIONS =
             Set.of(Kind.SELF_SUBJECT_ACCESS_REVIEW, Kind.SELF_SUBJECT_RULES_REVIEW, Kind.SELF_SUBJECT_REVIEW);
 
@@ -29,7 +29,7 @@ public record PortCall(String cluster, String verb, Kind<?> kind, String namespa
         return !READS.contains(verb) && !dryRun && !QUESTIONS.contains(kind);
     }
 
-    /** {@code update deployment/cart in shop}. */
+    /** Returns a description such as {@code update deployment/cart in shop}. */
     public String doing() {
         String target = name == null ? kind.plural() : kind.named(name);
         return verb + " " + target + (namespace == null ? "" : " in " + namespace);

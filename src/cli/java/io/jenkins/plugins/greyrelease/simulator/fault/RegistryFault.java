@@ -1,12 +1,12 @@
 package io.jenkins.plugins.greyrelease.simulator.fault;
 
-/** What is wrong with a registry. */
+/** The faults that can be injected into a registry. */
 public enum RegistryFault {
-    /** It has lost the images that are released. */
+    /** The images being released are missing. */
     IMAGE_MISSING("image-missing", "registry %s does not have the new images"),
-    /** It cannot be reached. */
+    /** The registry is unreachable. */
     DOWN("registry-down", "registry %s cannot be reached"),
-    /** Somebody lets the tags that are released stand for other images. */
+    /** The tags being released are moved to other images. */
     TAG_MOVED("tag-moved", "the new images' tags are moved in registry %s");
 
     private final String written;

@@ -22,7 +22,7 @@ final class IstioRules {
             JsonNode destinations = http.path("route");
             for (JsonNode each : destinations) {
                 JsonNode destination = each.path("destination");
-                // Istio ignores the weight of a single destination. Next to others, a missing weight is 0.
+                // Istio ignores the weight of a single destination. With several destinations, a missing weight is 0.
                 rule.withArray("backendRefs")
                         .addObject()
                         .put("name", service(destination))

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.jenkins.plugins.greyrelease.runtime.Json;
 import java.util.Map;
 
-/** Rules for proxies in a ConfigMap, read as the scripts of {@code examples/traffic} read them. */
+/** Parses proxy rules from a ConfigMap in the same way as the scripts in {@code examples/traffic}. */
 final class RulesForProxies {
     private static final String LABEL = "grey-release/followed-within";
     private static final String KEY = "rules.json";
@@ -20,7 +20,7 @@ final class RulesForProxies {
         return labels != null && labels.containsKey(LABEL);
     }
 
-    /** The same as the spec of a route, with a rule for each app; one without rules while the text is no JSON. */
+    /** Converts the rules to a route spec with one rule per app. Invalid JSON gives a spec without rules. */
     static JsonNode asRoute(ConfigMap map) {
         ObjectNode spec = Json.createObjectNode();
         ArrayNode rules = spec.putArray("rules");

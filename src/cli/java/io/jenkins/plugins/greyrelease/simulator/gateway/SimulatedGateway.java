@@ -23,10 +23,11 @@ import java.util.TreeMap;
 
 /**
  * Distributes requests as a Gateway API gateway, an Istio proxy or a proxy with rules in a ConfigMap does: over the
- * references of a rule by their weights, and over the ready pods of each Service or subset. It follows a route after
- * {@link #ROUTES} and endpoints after {@link #ENDPOINTS}, as Traefik 3.6 did at its slowest on a real control plane.
+ * references of a rule by weight, and over the ready pods of each Service or subset. It applies route changes after
+ * {@link #ROUTES} and endpoint changes after {@link #ENDPOINTS}, the longest delays measured with Traefik 3.6 on a real
+ * control plane.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Threads: the simulation thread only.
  */
 public final class SimulatedGateway {
     static final Duration ROUTES = Duration.ofMillis(2700);
@@ -44,21 +45,21 @@ public final class SimulatedGateway {
     /** Ready pods of each EndpointSlice. */
     private final Map<String, Endpoints> endpoints = new TreeMap<>();
 
-    /** @param pods the labels of each ready pod, by its name */
+    /** @param pods the labels of each ready pod, by pod name */
     private record Endpoints(String service, Map<String, Map<String, String>> pods) {}
 
     /**
-     * Requests that a rule sends to one Service.
+     * The requests that a rule sends to one Service.
      *
-     * @param route namespace, kind and name, such as {@code shop/HTTPRoute/cart}
-     * @param rule number of the rule, from 0
-     * @param share of the rule's requests, 0 to 1
-     * @param pods that get them; none: they are answered with an error
-     * @param isApart whether the rule is for requests with a header or a parameter
+     * @param route the namespace, kind and name, such as {@code shop/HTTPRoute/cart}
+     * @param rule the index of the rule, from 0
+     * @param share the fraction of the rule's requests, 0 to 1
+     * @param pods the pods that receive the requests; if there are none, the requests fail
+     * @param isApart whether the rule matches on a header or query parameter
      */
     public record Share(String route, int rule, String service, double share, List<String> pods, boolean isApart) {}
 
-    /** @param onChange called whenever requests may go another way */
+    /** @param onChange called whenever the routing may have changed */
     public SimulatedGateway(ApiServer server, Scheduler time, Runnable onChange) {
         this.time = time;
         this.onChange = onChange;
@@ -77,14 +78,14 @@ public final class SimulatedGateway {
         server.observe(this::stored);
     }
 
-    /** Whether a namespace has anything that such a gateway follows. */
+    /** Whether the namespace has any route or proxy rules for this gateway to apply. */
     public static boolean isNeeded(ApiServer server, String namespace) {
         return ROUTE_VERSIONS.stream()
                         .anyMatch(kind -> !server.list(kind, namespace, null).isEmpty())
                 || server.list(Kind.CONFIG_MAP, namespace, null).stream().anyMatch(RulesForProxies::isIn);
     }
 
-    /** Where the requests of all routes go now. */
+    /** The current distribution of requests for all routes. */
     public List<Share> shares() {
         List<Share> shares = new ArrayList<>();
         routes.forEach((name, spec) -> {

@@ -1,2 +1,2 @@
-/** A gateway that follows the routes of a simulated cluster as late as real ones do. */
+/** A simulated gateway that applies a cluster's routes with realistic delays. */
 package io.jenkins.plugins.greyrelease.simulator.gateway;

@@ -6,15 +6,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * The bytes of blobs, kept once for all registries of a network, so that one large image in six of them is in memory
- * once.
+ * Blob contents shared by all registries of a network, so that a large image in six registries is in memory only once.
  *
- * <p>Thread-safe. Nothing is ever forgotten.
+ * <p>Thread-safe. Blobs are never removed.
  */
 final class BlobStore {
     private final Map<String, byte[]> blobs = new ConcurrentHashMap<>();
 
-    /** Keeps a blob under the digest it has; what is kept already stays. */
+    /** Stores a blob under its digest, unless it is already stored. */
     void keep(String digest, Supplier<byte[]> content) {
         blobs.computeIfAbsent(digest, absent -> content.get());
     }
@@ -23,7 +22,7 @@ final class BlobStore {
         return Optional.ofNullable(blobs.get(digest));
     }
 
-    /** @throws IllegalStateException if nobody kept it */
+    /** @throws IllegalStateException if the blob was never stored */
     byte[] get(String digest) {
         return find(digest).orElseThrow(() -> new IllegalStateException("no content was kept for " + digest));
     }

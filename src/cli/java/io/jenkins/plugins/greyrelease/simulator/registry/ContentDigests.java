@@ -4,21 +4,21 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Digests of content. */
+/** Computes SHA-256 content digests. */
 final class ContentDigests {
     private ContentDigests() {}
 
-    /** As registries write it: {@code sha256:} and 64 hex digits. */
+    /** Returns the digest in registry format: {@code sha256:} and 64 hex digits. */
     static String digest(byte[] content) {
         return digest(hash(), content);
     }
 
-    /** The same of all that a computation was given, which ends it. */
+    /** Finishes an incremental hash and returns it in registry format. */
     static String digest(MessageDigest computed, byte... last) {
         return "sha256:" + HexFormat.of().formatHex(computed.digest(last));
     }
 
-    /** A fresh computation. */
+    /** Creates a new SHA-256 hash. */
     static MessageDigest hash() {
         try {
             return MessageDigest.getInstance("SHA-256");

@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The distribution API: everything below {@code /v2/}.
+ * Implements the OCI distribution API under {@code /v2/}.
  *
- * <p>Not thread-safe: its registry sees to that.
+ * <p>Not thread-safe: the registry synchronizes access.
  */
 final class DistributionApi {
     private static final Pattern IN_REPOSITORY =
@@ -163,7 +163,7 @@ final class DistributionApi {
         return wanted == null ? reply : reply.with("OCI-Filters-Applied", "artifactType");
     }
 
-    /** A page of names: {@code n} of them after {@code last}, and where the next page is. */
+    /** Returns a page of {@code n} names after {@code last}, with a Link header for the next page. */
     private HttpReply page(HttpCall call, String field, Collection<String> names, Optional<String> of) {
         Map<String, String> query = call.query();
         String last = query.getOrDefault("last", "");

@@ -15,9 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The used part of Harbor's own API: everything below {@code /api/v2.0/}.
+ * Implements the parts of Harbor's API under {@code /api/v2.0/} that this project uses.
  *
- * <p>Not thread-safe: its registry sees to that.
+ * <p>Not thread-safe: the registry synchronizes access.
  */
 final class HarborApi {
     static final String ROOT = "/api/v2.0/";
@@ -94,7 +94,7 @@ final class HarborApi {
     }
 
     private HttpReply artifact(HttpCall call, Matcher at) {
-        // the slashes of a repository are encoded twice, so that no proxy takes them for some of the path
+        // Slashes in a repository name are encoded twice, so that proxies do not treat them as path separators.
         String name = decoded(at.group(1)) + "/" + decoded(decoded(at.group(2)));
         String reference = decoded(at.group(3));
         Optional<Manifest> found = registry.find(name).flatMap(r -> r.manifest(reference));
@@ -108,7 +108,7 @@ final class HarborApi {
         return HttpReply.json(200, artifact(call, registry.repository(name), found.get()));
     }
 
-    /** What is scanned of it. */
+    /** The digests to scan: the children of an index, or else the manifest itself. */
     private static List<String> images(Manifest manifest) {
         return manifest.isIndex() ? manifest.children() : List.of(manifest.digest());
     }
@@ -146,7 +146,7 @@ final class HarborApi {
         return json;
     }
 
-    /** A page of a list: how many there are in all says {@code X-Total-Count}. */
+    /** Returns one page of a list, with the total in {@code X-Total-Count}. */
     private static HttpReply page(HttpCall call, ArrayNode all) {
         int page = Integer.parseInt(call.query().getOrDefault("page", "1"));
         int size = Math.min(100, Integer.parseInt(call.query().getOrDefault("page_size", "10")));

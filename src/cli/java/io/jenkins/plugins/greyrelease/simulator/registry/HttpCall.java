@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A request as it reaches a stand-in.
+ * An HTTP request as a fake server receives it.
  *
- * @param client who sends it, as counted by {@link RegistryTraffic}
- * @param method in capitals
- * @param uri with scheme, host and port as the client wrote them
- * @param headers the first value of each; names without regard to letter case
- * @param body empty if there is none; nobody changes it
+ * @param client the sender, as counted by {@link RegistryTraffic}
+ * @param method in upper case
+ * @param uri including the scheme, host and port that the client used
+ * @param headers the first value of each header, with case-insensitive names
+ * @param body empty if there is none; must not be modified
  */
 public record HttpCall(String client, String method, URI uri, Map<String, String> headers, byte[] body) {
 
@@ -32,7 +32,7 @@ public record HttpCall(String client, String method, URI uri, Map<String, String
         headers = sorted;
     }
 
-    /** The call that arrives when {@code client} sends this request. Of a repeated header, the first value counts. */
+    /** Converts a request from {@code client}. Only the first value of a repeated header is kept. */
     public static HttpCall of(String client, HttpRequest request, byte[] body) {
         Map<String, String> headers = new TreeMap<>();
         request.headers().map().forEach((header, values) -> headers.put(header, values.get(0)));
@@ -44,7 +44,7 @@ public record HttpCall(String client, String method, URI uri, Map<String, String
         return Optional.ofNullable(headers.get(name));
     }
 
-    /** The body, parsed. */
+    /** The body, parsed as JSON. */
     public JsonNode json() {
         try {
             return Json.readTree(body);
@@ -53,24 +53,24 @@ public record HttpCall(String client, String method, URI uri, Map<String, String
         }
     }
 
-    /** The path, decoded as a whole. */
+    /** The URL-decoded path. */
     public String path() {
         return uri.getPath();
     }
 
-    /** {@code GET} for a {@code HEAD}, which is answered alike. */
+    /** The method, with {@code HEAD} mapped to {@code GET} because both are handled alike. */
     String verb() {
         return method.equals("HEAD") ? "GET" : method;
     }
 
-    /** The query by name; the last value counts. */
+    /** The query parameters. The last value of a repeated parameter wins. */
     public Map<String, String> query() {
         Map<String, String> query = new LinkedHashMap<>();
         pairs().forEach(pair -> query.put(pair[0], pair[1]));
         return query;
     }
 
-    /** All values of one name in the query, in order. */
+    /** All values of one query parameter, in order. */
     List<String> queried(String name) {
         return pairs().stream()
                 .filter(pair -> pair[0].equals(name))

@@ -8,52 +8,52 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What a stand-in answers.
+ * An HTTP response from a fake server.
  *
- * @param status 100 to 599; 0: no answer, the connection breaks
- * @param headers without {@code Content-Length}
- * @param body empty if there is none; nobody changes it
+ * @param status 100 to 599, or 0 to drop the connection without a response
+ * @param headers all headers except {@code Content-Length}
+ * @param body empty if there is none; must not be modified
  */
 public record HttpReply(int status, Map<String, String> headers, byte[] body) {
     private static final byte[] NOTHING = {};
 
-    /** The connection breaks before anything is answered. */
+    /** Drops the connection without sending a response. */
     public static final HttpReply BROKEN = new HttpReply(0, Map.of(), NOTHING);
 
     public HttpReply {
         headers = new LinkedHashMap<>(headers);
     }
 
-    /** One without a body. */
+    /** Creates a response without a body. */
     public static HttpReply of(int status) {
         return new HttpReply(status, Map.of(), NOTHING);
     }
 
-    /** One with a body of a media type. */
+    /** Creates a response with a body of the given media type. */
     public static HttpReply of(int status, String type, byte[] body) {
         return new HttpReply(status, Map.of("Content-Type", type), body);
     }
 
-    /** One with a body in JSON. */
+    /** Creates a response with a JSON body. */
     public static HttpReply json(int status, JsonNode body) {
         return of(status, "application/json", body.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A refusal in the form that the distribution API and Harbor share. */
+    /** Creates an error response in the format that the distribution API and Harbor share. */
     public static HttpReply refusal(int status, String code, String message) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.putArray("errors").addObject().put("code", code).put("message", message);
         return json(status, body);
     }
 
-    /** The same without a header. */
+    /** Returns a copy without the given header. */
     public HttpReply without(String header) {
         HttpReply reply = new HttpReply(status, headers, body);
         reply.headers.keySet().removeIf(header::equalsIgnoreCase);
         return reply;
     }
 
-    /** The same with one header more. */
+    /** Returns a copy with the given header set. */
     public HttpReply with(String header, String value) {
         HttpReply reply = new HttpReply(status, headers, body);
         reply.headers.put(header, value);

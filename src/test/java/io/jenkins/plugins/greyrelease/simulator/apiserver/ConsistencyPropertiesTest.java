@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** What holds for every sequence of writes. */
+/** Properties that hold for every sequence of writes. */
 class ConsistencyPropertiesTest {
 
     @Property(tries = 60)
@@ -118,7 +118,7 @@ class ConsistencyPropertiesTest {
     private record Applying(Map<String, Deployment> view) implements WatchListener<Deployment> {
         @Override
         public void opened() {
-            // the view begins with what was listed; being connected changes nothing in it
+            // The view starts from the list, so opening the watch changes nothing.
         }
 
         @Override

@@ -12,7 +12,7 @@ import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.simulator.VirtualTime;
 import java.util.SplittableRandom;
 
-/** What the tests of the server begin with. */
+/** Fixtures for the API server tests. */
 public final class Given {
 
     public static final String WHO = "tester";

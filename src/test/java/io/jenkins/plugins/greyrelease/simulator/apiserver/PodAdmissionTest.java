@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the admission plugins of every cluster do to new objects. */
+/** Tests the effect of the default admission plugins on new objects. */
 class PodAdmissionTest {
 
     private final ApiServer server = new Given().server;
@@ -117,7 +117,7 @@ class PodAdmissionTest {
         create(Kind.RESOURCE_QUOTA, "small", "\"spec\":{" + spec + "}");
     }
 
-    /** @param fields of the pod's spec, or of its container if they are its resources */
+    /** @param fields fields of the pod's spec; a {@code resources} field goes to the container instead */
     private Pod pod(String fields, String container) {
         boolean inside = fields.startsWith("\"resources\"");
         String server = "{\"name\":\"server\",\"image\":\"x:1\"" + and(inside ? fields : container) + "}";

@@ -10,7 +10,7 @@ import io.jenkins.plugins.greyrelease.manifest.KnownKinds;
 import io.jenkins.plugins.greyrelease.manifest.Manifests;
 import org.junit.jupiter.api.Test;
 
-/** A patch turns an object into JSON and back; what it does not name must come out as it went in. */
+/** A patch converts an object to JSON and back. Fields that the patch does not mention must be unchanged. */
 class RoundTripTest {
 
     private static final String RICH = """

@@ -29,7 +29,7 @@ class WatchesTest {
     private final Given given = new Given();
     private final ApiServer server = given.server;
     private final List<String> heard = new ArrayList<>();
-    /** How much had been heard when a watch was taken. */
+    /** The number of events that had been received when each watch was opened. */
     private final List<Integer> openedAfter = new ArrayList<>();
 
     @Test

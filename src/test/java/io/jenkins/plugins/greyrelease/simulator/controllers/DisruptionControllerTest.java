@@ -134,7 +134,7 @@ class DisruptionControllerTest {
         assertThat(world.api.list(Kind.POD, "shop", null)).hasSize(2);
     }
 
-    /** A ready pod of {@code cart} that no Deployment made. */
+    /** Creates a ready pod of {@code cart} that does not belong to a Deployment. */
     private void pod(OwnerReference... owners) {
         PodTemplateSpec template = template();
         Pod created = world.api.create(

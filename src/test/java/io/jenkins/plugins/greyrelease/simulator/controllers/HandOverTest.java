@@ -20,9 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The hand-over of a canary's ReplicaSet to the stable Deployment, done by hand against the controllers: quiet with its
- * waits whatever the controllers suffer, and not quiet without them. Does not check the engine that does it in a
- * release.
+ * Performs the hand-over of a canary's ReplicaSet to the stable Deployment manually, against the simulated controllers.
+ * With its waits it replaces no pods under any controller fault, and without them it does. This does not test the
+ * release engine.
  */
 class HandOverTest {
     private static final int PODS = 10;
@@ -69,7 +69,7 @@ class HandOverTest {
         return number == null ? 0 : number;
     }
 
-    /** The steps of the hand-over; {@code between} happens after each. */
+    /** The steps of the hand-over. {@code between} runs after each step. */
     private static final class HandOver {
         private final Rig rig;
         private final boolean waits;

@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** An API server with the autoscaler alone; pods come and go, ready, as soon as a Deployment's number changes. */
+/**
+ * An API server with only the HPA, KEDA and disruption controllers. Ready pods are created or deleted as soon as a
+ * Deployment's replica count changes.
+ */
 public final class HpaWorld {
     public final VirtualTime time = new VirtualTime();
     public final ApiServer api = new ApiServer("gd9-a", time, new SplittableRandom(1));
@@ -44,7 +47,7 @@ public final class HpaWorld {
         context.deployments().onChange((before, after) -> time.execute(() -> settle(after)));
     }
 
-    /** A Deployment whose pods carry {@code app: cart} and request 100m. */
+    /** Creates a Deployment whose pods have the label {@code app: cart} and request 100m of CPU. */
     public void deployment(String name, int replicas) {
         Deployment created = api.create(
                 "test",
@@ -89,7 +92,7 @@ public final class HpaWorld {
                         .build());
     }
 
-    /** An HPA {@code name} of {@code target} at 60 % CPU. */
+    /** Builds an HPA for {@code target} with a CPU utilisation target of 60 %. */
     public static HorizontalPodAutoscaler hpa(String name, String target, int min, int max) {
         return HpaSamples.utilization(name, target, min, max);
     }
@@ -110,7 +113,7 @@ public final class HpaWorld {
         return api.get(Kind.HPA, "shop", name);
     }
 
-    /** {@code status reason} of a condition. */
+    /** A condition formatted as {@code status reason}. */
     public String condition(String hpa, String type) {
         return hpa(hpa).getStatus().getConditions().stream()
                 .filter(each -> each.getType().equals(type))

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Pods that cannot be made, or cannot start, until somebody brings what they lack. */
+/** Tests pods that cannot be created or started until a missing dependency is provided. */
 class PodObstaclesTest {
     private final Rig rig = new Rig();
 

@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * A simulated cluster for tests: server, six nodes in three racks, controllers; and one app, {@code cart} in
- * {@code shop}.
+ * A simulated cluster for tests, with an API server, six nodes in three racks, and controllers. Tests use one app,
+ * {@code cart} in {@code shop}.
  */
 public final class Rig {
     public static final String SHOP = "shop";
@@ -157,7 +157,7 @@ public final class Rig {
                 .count();
     }
 
-    /** Runs until the Deployment's status says that all is as wanted. */
+    /** Runs until the Deployment's rollout is complete. */
     public boolean settles(String name) {
         return until(
                 name,

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
-/** A cluster with trouble, somebody who calls it and somebody who watches it. */
+/** A test fixture with a {@link FaultyCluster} and helpers to call and watch it. */
 final class Stage {
 
     static final String NS = "shop";
@@ -54,14 +54,14 @@ final class Stage {
         time.advance(Duration.ofSeconds(seconds));
     }
 
-    /** The names of what is stored. */
+    /** The names of the stored ConfigMaps. */
     List<String> stored() {
         return server.list(Kind.CONFIG_MAP, NS, null).stream()
                 .map(c -> c.getMetadata().getName())
                 .toList();
     }
 
-    /** Stores something without going through the port. */
+    /** Stores a ConfigMap directly on the server, bypassing the client. */
     void store(String name) {
         server.create("kubectl", Kind.CONFIG_MAP, configMap(name));
     }

@@ -13,13 +13,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Which pods go first when a ReplicaSet shrinks: not on a node, pending, not ready, of lower deletion cost, on a node
- * with more pods of the same Deployment, ready for less long, restarted more often, younger. Times are compared by
- * their power of two, so that pods of about the same age go in the order of their UIDs.
+ * Ranks pods for deletion when a ReplicaSet scales down. In order of priority, it prefers pods that are unscheduled,
+ * are pending, are not ready, have a lower deletion cost, share a node with more pods of the same Deployment, became
+ * ready more recently, have restarted more often, or are newer. Ages are compared on a log2 scale, so pods of similar
+ * age are ordered by UID.
  *
- * <p>Source: Kubernetes 1.34, {@code ActivePodsWithRanks} in {@code pkg/controller/controller_utils.go}. Example: of
- * two ready pods, ready for 10 s and for 1000 s, the first goes first; of two ready for 1000 s and 1010 s the one with
- * the lower UID, as both times have the same power of two.
+ * <p>Source: Kubernetes 1.34, {@code ActivePodsWithRanks} in {@code pkg/controller/controller_utils.go}. Example: a pod
+ * that has been ready for 10 s is deleted before one that has been ready for 1000 s. Between 1000 s and 1010 s the
+ * lower UID decides, because both have the same log2 rank.
  */
 final class DeletionRanking {
     private static final String COST = "controller.kubernetes.io/pod-deletion-cost";
@@ -27,7 +28,7 @@ final class DeletionRanking {
     private DeletionRanking() {}
 
     /**
-     * The pods to delete, the first to go first.
+     * The pods to delete, in deletion order.
      *
      * @param pods the active pods of the ReplicaSet
      * @param related the pods of all ReplicaSets of the same Deployment
@@ -81,7 +82,7 @@ final class DeletionRanking {
         return at == null ? Instant.MAX : ApiTimes.parse(at);
     }
 
-    /** The power of two of the age in nanoseconds; -1 for no age. */
+    /** The base-2 logarithm of the age in nanoseconds, or -1 if the age is not positive. */
     private static int rank(Instant then, Instant now) {
         if (!then.isBefore(now)) {
             return -1;

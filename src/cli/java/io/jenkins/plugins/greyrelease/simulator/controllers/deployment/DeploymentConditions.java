@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The conditions of a Deployment as values: every change gives a new list. */
+/** Helpers for Deployment conditions. Lists are never modified in place. */
 final class DeploymentConditions {
     static final String PROGRESSING = "Progressing";
     static final String AVAILABLE = "Available";
@@ -29,7 +29,7 @@ final class DeploymentConditions {
                 .build();
     }
 
-    /** The conditions of this Deployment; empty without a status. */
+    /** The Deployment's conditions, or an empty list if it has no status. */
     static List<DeploymentCondition> of(Deployment d) {
         return d.getStatus() == null ? List.of() : of(d.getStatus());
     }
@@ -49,8 +49,8 @@ final class DeploymentConditions {
     }
 
     /**
-     * With this condition, unless there is one of the same status and reason; the time of transition stays where the
-     * status does.
+     * Sets the condition, unless one with the same status and reason exists. Keeps lastTransitionTime if the status is
+     * unchanged.
      */
     static List<DeploymentCondition> set(List<DeploymentCondition> conditions, DeploymentCondition wanted) {
         DeploymentCondition current = find(conditions, wanted.getType());

@@ -17,11 +17,11 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * Turns Deployments into ReplicaSets. Hears of changes, and syncs one Deployment at a time on what its caches say,
- * which may be behind: upstream does so too, and the hand-over of a release must hold against that.
+ * Reconciles Deployments into ReplicaSets. Syncs one Deployment at a time from caches that may be stale. Upstream does
+ * the same, and a release's hand-over must be safe against it.
  *
- * <p>Source: Kubernetes 1.34, {@code pkg/controller/deployment}. Left out: the old {@code rollbackTo} annotation,
- * events.
+ * <p>Source: Kubernetes 1.34, {@code pkg/controller/deployment}. Not simulated: the deprecated {@code rollbackTo}
+ * annotation, events.
  */
 public final class DeploymentController extends Controller {
     static final String WHO = "deployment-controller";
@@ -73,7 +73,7 @@ public final class DeploymentController extends Controller {
         }
     }
 
-    /** A Deployment that recreates waits for its last old pod to go. */
+    /** A Deployment with the Recreate strategy must be synced when its last old pod is deleted. */
     private void podChanged(Pod before, Pod after) {
         if (after != null) {
             return;

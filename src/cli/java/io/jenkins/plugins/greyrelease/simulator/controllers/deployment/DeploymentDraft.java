@@ -12,9 +12,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The Deployment of one sync: begins as the cache has it, collects the changes of status and annotations on the way.
- * Like upstream it keeps the resourceVersion it began with, so that a second status write in one sync is refused and
- * the Deployment comes back.
+ * The working copy of a Deployment during one sync. It starts as the cached object and accumulates changes to the
+ * status and annotations. As upstream, it keeps its initial resourceVersion, so a second status write in one sync
+ * conflicts and the Deployment is requeued.
  */
 final class DeploymentDraft {
     private final ControllerContext context;
@@ -46,7 +46,7 @@ final class DeploymentDraft {
         return DeploymentConditions.find(DeploymentConditions.of(current), DeploymentConditions.PROGRESSING);
     }
 
-    /** Takes up a Progressing condition; nothing is written yet. */
+    /** Sets the Progressing condition without writing it. */
     void progressing(String status, String reason, String message) {
         DeploymentCondition wanted = DeploymentConditions.condition(
                 DeploymentConditions.PROGRESSING, status, reason, message, context.now());
@@ -58,7 +58,7 @@ final class DeploymentDraft {
         current = ShallowCopies.with(current, status);
     }
 
-    /** Takes up the revision of the new ReplicaSet; whether that is a change. */
+    /** Sets the revision annotation to that of the new ReplicaSet, and returns whether it changed. */
     boolean revision(String revision) {
         Map<String, String> annotations = current.getMetadata().getAnnotations();
         String before = annotations == null ? null : annotations.get(ReplicaSets.REVISION);
@@ -72,7 +72,7 @@ final class DeploymentDraft {
         return true;
     }
 
-    /** Writes status and annotations, refused if the cache was behind. */
+    /** Writes the status and annotations. Fails with a conflict if the cache was stale. */
     void writeStatus() {
         context.api().updateStatus(DeploymentController.WHO, Kind.DEPLOYMENT, current);
     }

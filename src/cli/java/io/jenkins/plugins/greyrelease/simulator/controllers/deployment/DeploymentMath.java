@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * How many replicas the ReplicaSets of a Deployment should have.
+ * Calculates the replica counts of a Deployment's ReplicaSets.
  *
  * <p>Source: Kubernetes 1.34, {@code pkg/controller/deployment/util/deployment_util.go} and {@code sync.go}.
  */
@@ -23,9 +23,9 @@ final class DeploymentMath {
     private DeploymentMath() {}
 
     /**
-     * Resolves both limits in one step: surge rounds up, unavailable rounds down, and if both come to zero, one pod may
-     * be unavailable, else nothing would ever move. Example: 1 % unavailable and 0 % surge of 2 pods: surge 0,
-     * unavailable 1.
+     * Resolves both limits together. Surge rounds up and unavailable rounds down. If both are zero, one pod may be
+     * unavailable, because otherwise the rollout could not progress. Example: 1 % unavailable and 0 % surge of 2 pods
+     * give surge 0 and unavailable 1.
      */
     static Fenceposts surgeLimits(IntOrString maxSurge, IntOrString maxUnavailable, int desired) {
         int surge = scaled(maxSurge, desired, true);
@@ -33,7 +33,10 @@ final class DeploymentMath {
         return new Fenceposts(surge, surge == 0 && unavailable == 0 ? 1 : unavailable);
     }
 
-    /** A number, or a percentage of {@code total}; 25 % of 10 is 3 rounded up and 2 rounded down; absent is 0. */
+    /**
+     * Resolves a number or a percentage of {@code total}. Example: 25 % of 10 is 3 rounded up and 2 rounded down. Null
+     * gives 0.
+     */
     static int scaled(IntOrString value, int total, boolean roundUp) {
         if (value == null) {
             return 0;
@@ -58,7 +61,7 @@ final class DeploymentMath {
                 || !"Recreate".equals(d.getSpec().getStrategy().getType());
     }
 
-    /** How many pods may be missing while this Deployment rolls; at most all. */
+    /** The number of pods that may be unavailable during a rolling update, capped at the replica count. */
     static int maxUnavailable(Deployment d) {
         if (!isRollingUpdate(d) || replicas(d) == 0) {
             return 0;
@@ -66,7 +69,7 @@ final class DeploymentMath {
         return Math.min(surgeLimits(d).unavailable(), replicas(d));
     }
 
-    /** How many pods there may be above the wanted number. */
+    /** The number of pods allowed above the desired count. */
     static int maxSurge(Deployment d) {
         return isRollingUpdate(d) ? surgeLimits(d).surge() : 0;
     }
@@ -82,26 +85,27 @@ final class DeploymentMath {
     }
 
     /**
-     * Size of the new ReplicaSet in a roll: up to the wanted number, as far as wanted + maxSurge leaves room. Example:
-     * 10 wanted, surge 3, old at 8, new at 3: 13 - 11 = 2 more, so 5.
+     * The size of the new ReplicaSet in a rolling update: up to the desired count, limited by desired + maxSurge in
+     * total. Example: with 10 desired, surge 3, 8 old and 3 new, there is room for 13 - 11 = 2 more, so the result is
+     * 5.
      *
-     * @param all all ReplicaSets, the new one among them
+     * @param all all ReplicaSets, including the new one
      */
     static int newReplicas(Deployment d, List<ReplicaSet> all, ReplicaSet newOne) {
         if (!isRollingUpdate(d)) {
             return replicas(d);
         }
         int current = ReplicaSets.sum(all, ReplicaSets::replicas);
-        // upstream takes the surge without the fencepost rule here; the two agree, as that rule changes unavailable
-        // only
+        // Upstream skips the fencepost rule here. The result is the same, because that rule changes only
+        // maxUnavailable.
         int most = replicas(d) + maxSurge(d);
         int now = ReplicaSets.replicas(newOne);
         return current >= most ? now : now + Math.min(most - current, replicas(d) - now);
     }
 
     /**
-     * The only active ReplicaSet, or the newest if none is active; null if several are active (they are scaled in
-     * proportion) or there is none.
+     * The only active ReplicaSet, or the newest if none is active. Null if there is no ReplicaSet, or if several are
+     * active, in which case they are scaled proportionally.
      */
     static ReplicaSet activeOrLatest(ReplicaSet newOne, List<ReplicaSet> old) {
         List<ReplicaSet> active = ReplicaSets.active(ReplicaSets.with(old, newOne));
@@ -116,7 +120,10 @@ final class DeploymentMath {
                 : old.stream().max(ReplicaSets.BY_CREATION).orElse(null);
     }
 
-    /** Whether the new ReplicaSet has all of the wanted pods, available, and knows so. */
+    /**
+     * Whether the new ReplicaSet's spec, desired-replicas annotation and available count all equal the Deployment's
+     * replicas.
+     */
     static boolean isSaturated(Deployment d, ReplicaSet newOne) {
         if (newOne == null) {
             return false;
@@ -127,9 +134,9 @@ final class DeploymentMath {
     }
 
     /**
-     * Sizes of the active ReplicaSets when a Deployment is scaled in the middle of a roll, by name in the order in
-     * which they are written: each grows or shrinks by its share, the largest takes what rounding left over. Example:
-     * 10 wanted, 5 + 5 pods, scaled to 20 without surge: 10 + 10.
+     * The new sizes of the active ReplicaSets, in write order, when a Deployment is scaled during a rollout. Each is
+     * scaled proportionally, and the largest absorbs the rounding remainder. Example: 5 + 5 pods scaled from 10 to 20
+     * without surge become 10 + 10.
      */
     static List<Map.Entry<ReplicaSet, Integer>> proportional(Deployment d, List<ReplicaSet> active) {
         int allowed = replicas(d) > 0 ? replicas(d) + maxSurge(d) : 0;
@@ -172,7 +179,7 @@ final class DeploymentMath {
         int mostNow = replicas(d) + maxSurge(d);
         long mostBefore = ReplicaSets.number(ReplicaSets.annotation(rs, ReplicaSets.MAX));
         if (mostBefore == 0) {
-            // somebody took the annotation off: what there is must do as the base
+            // The annotation was removed, so use the current replica count as the base.
             mostBefore =
                     d.getStatus() == null ? 0 : ReplicaSets.or0(d.getStatus().getReplicas());
             if (mostBefore == 0) {

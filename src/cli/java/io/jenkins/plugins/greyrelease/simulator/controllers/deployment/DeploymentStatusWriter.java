@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Computes a Deployment's status as a value and writes it if it differs. */
+/** Computes a Deployment's status and writes it if it has changed. */
 public final class DeploymentStatusWriter {
     private final ControllerContext context;
     private final DeploymentDraft draft;
@@ -28,12 +28,12 @@ public final class DeploymentStatusWriter {
         this.queue = queue;
     }
 
-    /** The status outside of a roll: no progress is estimated. */
+    /** Syncs the status outside a rollout, without evaluating progress. */
     void sync(Replicas sets) {
         write(calculate(sets));
     }
 
-    /** The status in a roll: progress, its deadline, and failures of ReplicaSets. */
+    /** Syncs the status during a rollout, including progress, the progress deadline and ReplicaSet failures. */
     void syncRollout(Replicas sets) {
         DeploymentStatus base = calculate(sets);
         List<DeploymentCondition> conditions = withProgress(base, sets.newOne());
@@ -114,7 +114,7 @@ public final class DeploymentStatusWriter {
         return conditions;
     }
 
-    /** Each progress moves the time of update, by which the deadline is measured; the transition stays. */
+    /** Progress updates lastUpdateTime, from which the deadline is measured, and keeps lastTransitionTime. */
     private List<DeploymentCondition> withFreshProgress(
             List<DeploymentCondition> conditions, DeploymentCondition current, String what) {
         DeploymentCondition fresh = progress("True", "ReplicaSetUpdated", what + " is progressing.");
@@ -132,7 +132,7 @@ public final class DeploymentStatusWriter {
         return DeploymentConditions.condition(DeploymentConditions.PROGRESSING, status, reason, message, context.now());
     }
 
-    /** All wanted pods are new and available, and there are no others. */
+    /** Whether all desired pods are updated and available, and no old pods remain. */
     public static boolean isComplete(Deployment d, DeploymentStatus status) {
         int wanted = DeploymentMath.replicas(d);
         Long seen = status.getObservedGeneration();
@@ -143,7 +143,7 @@ public final class DeploymentStatusWriter {
                 && (generation == null || seen != null && seen >= generation);
     }
 
-    /** More new pods, fewer old ones, or more of them ready or available. */
+    /** Whether there are more new pods, fewer old pods, or more ready or available pods. */
     static boolean isProgressing(DeploymentStatus before, DeploymentStatus now) {
         int newBefore = ReplicaSets.or0(before.getUpdatedReplicas());
         int newNow = ReplicaSets.or0(now.getUpdatedReplicas());
@@ -167,8 +167,8 @@ public final class DeploymentStatusWriter {
     }
 
     /**
-     * Nothing will happen by itself when a roll is stuck: come back when its deadline is over. A roll that was complete
-     * once cannot exceed it any more; upstream comes back ten times a second then, to no effect.
+     * A stuck rollout causes no events, so requeue the Deployment for its deadline. A rollout that has completed can no
+     * longer exceed the deadline. Upstream needlessly requeues it ten times a second.
      */
     private void requeueStuck(DeploymentStatus status) {
         DeploymentCondition current = draft.progressing();
@@ -188,7 +188,7 @@ public final class DeploymentStatusWriter {
         }
     }
 
-    /** The failure of the new ReplicaSet, else of an old one, else null. */
+    /** The ReplicaFailure condition of the new ReplicaSet, or else of an old one, or null. */
     private static DeploymentCondition replicaFailure(Replicas sets) {
         List<ReplicaSet> order = new ArrayList<>(sets.old());
         if (sets.newOne() != null) {

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * One sync of one Deployment: claim its ReplicaSets, then scale (while paused or after a change of size), roll or
- * recreate, then say so in the status.
+ * One sync of one Deployment. Claims its ReplicaSets, then scales (if paused or resized), rolls or recreates them, and
+ * updates the status.
  */
 final class DeploymentSync {
     private static final Pattern SIZE = Pattern.compile("[0-9]{1,10}");
@@ -34,7 +34,7 @@ final class DeploymentSync {
         this.status = new DeploymentStatusWriter(context, draft, queue);
     }
 
-    /** @throws KubeException if a write was refused: the Deployment is to come back */
+    /** @throws KubeException if a write was rejected, so that the Deployment is requeued */
     void run() {
         Deployment d = draft.get();
         if (DeploymentController.isEmpty(d.getSpec().getSelector())) {
@@ -63,7 +63,7 @@ final class DeploymentSync {
         status.syncRollout(sets);
     }
 
-    /** The Recreate strategy: new pods are created only when no old pod runs any more. */
+    /** The Recreate strategy: new pods are created only after all old pods have stopped. */
     private void recreate(List<ReplicaSet> owned) {
         Replicas sets = family.find(owned);
         List<ReplicaSet> activeOld = ReplicaSets.active(sets.old());
@@ -102,7 +102,10 @@ final class DeploymentSync {
         return owned;
     }
 
-    /** Time in a pause does not count against the progress deadline: the condition says so. */
+    /**
+     * Records pause and resume in the Progressing condition, so that paused time does not count towards the progress
+     * deadline.
+     */
     private void checkPaused() {
         if (!draft.hasProgressDeadline()) {
             return;
@@ -122,7 +125,7 @@ final class DeploymentSync {
         }
     }
 
-    /** Whether the wanted number changed since the active ReplicaSets were last sized. */
+    /** Whether the desired count has changed since the active ReplicaSets were last scaled. */
     private boolean isScalingEvent(List<ReplicaSet> owned) {
         Replicas seen = family.find(owned);
         for (ReplicaSet each : ReplicaSets.active(seen.all())) {

@@ -8,8 +8,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a controller has done and not yet seen in its cache: until it sees it, or five minutes have passed, it does no
- * more ({@code UIDTrackingControllerExpectations} upstream).
+ * Tracks the creations and deletions that a controller has not yet observed in its cache, like
+ * {@code UIDTrackingControllerExpectations} upstream. The controller makes no further changes until it observes them or
+ * five minutes have passed.
  */
 final class Expectations {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -50,7 +51,7 @@ final class Expectations {
         }
     }
 
-    /** Counts each pod once, however often its deletion is seen. */
+    /** Counts each pod once, even if its deletion is observed repeatedly. */
     void deletionObserved(String key, String pod) {
         Expected one = expected.get(key);
         if (one != null) {

@@ -18,28 +18,28 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Compares and hashes pod templates. Two templates are equal if they mean the same: absent and empty are one, the
- * {@code pod-template-hash} label does not count.
+ * Compares and hashes pod templates. The comparison is semantic: absent and empty values are equal, and the
+ * {@code pod-template-hash} label is ignored.
  *
- * <p>The hash is of the same kind as upstream's (FNV-1a of 32 bits, in its alphabet), but over another text: a name
- * seen here is not the name a real cluster would give.
+ * <p>The hash uses upstream's algorithm and alphabet (32-bit FNV-1a) but a different serialization, so names differ
+ * from those in a real cluster.
  */
 final class PodTemplates {
     private static final String ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
     private record Known(Long generation, PodTemplateSpec template, String text) {}
 
-    /** By UID; only looked up in. */
+    /** Keyed by UID. Used only for lookups, so the iteration order is irrelevant. */
     private final Map<String, Known> known = new HashMap<>();
 
-    /** Whether the ReplicaSet's template is the Deployment's. */
+    /** Whether the ReplicaSet's template equals the Deployment's. */
     boolean same(Deployment d, ReplicaSet rs) {
         PodTemplateSpec own = d.getSpec().getTemplate();
         String text = text(d, own);
         return text.equals(text(rs, rs.getSpec().getTemplate(), new Known(null, own, text)));
     }
 
-    /** What {@code pod-template-hash} is made of: the template and how often its hash was taken already. */
+    /** Computes {@code pod-template-hash} from the template and the collision count. */
     String hash(Deployment d, Integer collisions) {
         String text = text(d, d.getSpec().getTemplate()) + (collisions == null ? "" : "#" + collisions);
         int hash = 0x811c9dc5;
@@ -53,7 +53,7 @@ final class PodTemplates {
         return name.toString();
     }
 
-    /** Forgets an object that is gone. */
+    /** Removes a deleted object from the cache. */
     void forget(HasMetadata object) {
         known.remove(object.getMetadata().getUid());
     }
@@ -62,7 +62,7 @@ final class PodTemplates {
         return text(of, template, null);
     }
 
-    /** @param like perhaps the same but for the hash; null: none */
+    /** @param like a template that may be equal apart from the hash label, or null */
     private String text(HasMetadata of, PodTemplateSpec template, Known like) {
         String uid = of.getMetadata().getUid();
         Long generation = of.getMetadata().getGeneration();
@@ -71,7 +71,7 @@ final class PodTemplates {
                 && (before.template == template || generation != null && generation.equals(before.generation))) {
             return before.text;
         }
-        // comparing costs a hundredth of writing it out, and most changes are of other fields
+        // Comparing is about 100 times cheaper than serializing, and most updates change other fields.
         String text;
         if (before != null && before.template.equals(template)) {
             text = before.text;

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Turns ReplicaSets into pods.
+ * Reconciles ReplicaSets into pods.
  *
  * <p>Source: Kubernetes 1.34, {@code pkg/controller/replicaset/replica_set.go}.
  */
@@ -116,7 +116,7 @@ public final class ReplicaSetController extends Controller {
         }
     }
 
-    /** The key of the ReplicaSet that controls the pod, as far as the cache knows. */
+    /** The key of the pod's ReplicaSet, if that is in the cache. */
     private Optional<String> ownerKey(Pod pod) {
         return context.replicaSets().controllerOf(pod).map(ControllerCache::key);
     }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Tells the new ReplicaSet from the old ones, keeps the revisions in order, and creates the new one
- * ({@code getAllReplicaSetsAndSyncRevision} upstream).
+ * Separates the new ReplicaSet from the old ones, maintains revision numbers, and creates the new ReplicaSet, like
+ * {@code getAllReplicaSetsAndSyncRevision} upstream.
  */
 final class ReplicaSetFamily {
     private static final int MAX_NAME = 253;
@@ -35,20 +35,20 @@ final class ReplicaSetFamily {
         this.draft = draft;
     }
 
-    /** New and old ones; brings the new one's annotations up to date, creates nothing. */
+    /** Finds the new and old ReplicaSets, and updates the annotations of the new one. Creates nothing. */
     Replicas find(List<ReplicaSet> owned) {
         ReplicaSet newOne = matching(owned);
         List<ReplicaSet> old = others(owned, newOne);
         return new Replicas(newOne == null ? null : refreshed(newOne, nextRevision(old)), old);
     }
 
-    /** As {@link #find}, but creates the new one where there is none. */
+    /** Like {@link #find}, but creates the new ReplicaSet if it does not exist. */
     Replicas findOrCreate(List<ReplicaSet> owned) {
         Replicas found = find(owned);
         return found.newOne() != null ? found : new Replicas(create(found.old()), found.old());
     }
 
-    /** The oldest with the Deployment's template, or null. */
+    /** The oldest ReplicaSet with the Deployment's template, or null. */
     private ReplicaSet matching(List<ReplicaSet> owned) {
         return owned.stream()
                 .filter(rs -> templates.same(draft.get(), rs))
@@ -160,7 +160,10 @@ final class ReplicaSetFamily {
                 ObjectShape.with(spec, "replicas", DeploymentMath.newReplicas(d, ReplicaSets.with(old, empty), empty)));
     }
 
-    /** The name is taken: by our own ReplicaSet that the first look missed, or by another with the same hash. */
+    /**
+     * Resolves a name conflict. The existing ReplicaSet is either this Deployment's own, which the earlier lookup
+     * missed, or a hash collision.
+     */
     private Optional<ReplicaSet> ownUnderThatName(String name) {
         String namespace = draft.get().getMetadata().getNamespace();
         ReplicaSet there = context.replicaSets()
@@ -192,7 +195,7 @@ final class ReplicaSetFamily {
             try {
                 draft.writeStatus();
             } catch (KubeException second) {
-                // the first failure is the one to act on; it brings the Deployment back anyway
+                // Keep the first failure, which requeues the Deployment anyway.
                 cause.addSuppressed(second);
             }
         }

@@ -10,7 +10,7 @@ import io.jenkins.plugins.greyrelease.simulator.controllers.ShallowCopies;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes the sizes of a Deployment's ReplicaSets. */
+/** Scales a Deployment's ReplicaSets. */
 final class ReplicaSetScaler {
     private final ControllerContext context;
     private final DeploymentDraft draft;
@@ -21,8 +21,9 @@ final class ReplicaSetScaler {
     }
 
     /**
-     * Scales outside of a roll ({@code scale} upstream): the only active or else the newest ReplicaSet gets all; beside
-     * a saturated new one the old ones go to zero; else all in proportion.
+     * Scales outside a rollout, like {@code scale} upstream. The only active ReplicaSet, or else the newest, gets all
+     * replicas. If the new ReplicaSet is saturated, the old ones are scaled to zero. Otherwise all are scaled
+     * proportionally.
      */
     void scaleAll(Replicas sets) {
         Deployment d = draft.get();
@@ -37,12 +38,12 @@ final class ReplicaSetScaler {
         }
     }
 
-    /** Gives the ReplicaSet this size; one that has it already is not touched. */
+    /** Scales the ReplicaSet, unless it already has this size. */
     ReplicaSet scale(ReplicaSet rs, int size) {
         return ReplicaSets.replicas(rs) == size ? rs : write(rs, size);
     }
 
-    /** As {@link #scale}, but also brings the annotations of a ReplicaSet of the right size up to date. */
+    /** Like {@link #scale}, but updates the annotations even if the size is unchanged. */
     private ReplicaSet write(ReplicaSet rs, int size) {
         Map<String, String> annotations = new TreeMap<>(RevisionAnnotations.of(rs));
         RevisionAnnotations.addSizes(draft.get(), annotations);

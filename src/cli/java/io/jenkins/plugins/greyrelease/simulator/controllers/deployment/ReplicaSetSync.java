@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** One sync of one ReplicaSet: claim pods, create or delete some, write the status. */
+/** One sync of one ReplicaSet. Claims pods, creates or deletes pods as needed, and writes the status. */
 final class ReplicaSetSync {
     private static final int BURST = 500;
 
@@ -46,7 +46,7 @@ final class ReplicaSetSync {
         this.key = ControllerCache.key(cached);
     }
 
-    /** @throws KubeException if a write was refused: the ReplicaSet is to come back */
+    /** @throws KubeException if a write was rejected, so that the ReplicaSet is requeued */
     void run() {
         boolean satisfied = expectations.satisfied(key);
         List<Pod> pods = claim();
@@ -86,7 +86,7 @@ final class ReplicaSetSync {
         }
     }
 
-    /** In batches of 1, 2, 4, …: a quota that allows none is asked once, not 500 times. */
+    /** Creates pods in batches of 1, 2, 4, …, so that an exhausted quota causes one failed request instead of 500. */
     private void create(int count) {
         expectations.expectCreations(key, count);
         int done = 0;
@@ -207,7 +207,7 @@ final class ReplicaSetSync {
         return result;
     }
 
-    /** A refused write is tried once more on the live object, as upstream does. */
+    /** A rejected write is retried once on the live object, as upstream does. */
     private void write(ReplicaSetStatus status) {
         if (Objects.equals(rs.getStatus(), status)) {
             return;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
 
-/** Orders, sums and annotations of the ReplicaSets of a Deployment. */
+/** Comparators, sums and annotations for the ReplicaSets of a Deployment. */
 public final class ReplicaSets {
     public static final String REVISION = "deployment.kubernetes.io/revision";
     static final String REVISION_HISTORY = "deployment.kubernetes.io/revision-history";
@@ -18,29 +18,29 @@ public final class ReplicaSets {
     static final String MAX = "deployment.kubernetes.io/max-replicas";
     static final String HASH = "pod-template-hash";
 
-    /** Oldest first; by name where the second of creation is the same. */
+    /** Oldest first, then by name. */
     static final Comparator<ReplicaSet> BY_CREATION = Comparator.comparing(
                     (ReplicaSet rs) -> Objects.toString(rs.getMetadata().getCreationTimestamp(), ""))
             .thenComparing(rs -> rs.getMetadata().getName());
-    /** Largest first, of equals the newer one. */
+    /** Largest first, then newest first. */
     static final Comparator<ReplicaSet> BY_SIZE_NEWER =
             Comparator.comparing((ReplicaSet rs) -> -replicas(rs)).thenComparing(BY_CREATION.reversed());
-    /** Largest first, of equals the older one. */
+    /** Largest first, then oldest first. */
     static final Comparator<ReplicaSet> BY_SIZE_OLDER =
             Comparator.comparing((ReplicaSet rs) -> -replicas(rs)).thenComparing(BY_CREATION);
-    /** Lowest revision first; by creation where revisions are equal. */
+    /** Lowest revision first, then oldest first. */
     static final Comparator<ReplicaSet> BY_REVISION =
             Comparator.comparingLong(ReplicaSets::revision).thenComparing(BY_CREATION);
 
     private ReplicaSets() {}
 
-    /** The wanted size. */
+    /** The desired replica count. */
     static int replicas(ReplicaSet rs) {
         Integer replicas = rs.getSpec().getReplicas();
         return replicas == null ? 1 : replicas;
     }
 
-    /** How many pods there are. */
+    /** The current replica count. */
     static int actual(ReplicaSet rs) {
         return rs.getStatus() == null ? 0 : or0(rs.getStatus().getReplicas());
     }
@@ -57,12 +57,12 @@ public final class ReplicaSets {
         return sets.stream().mapToInt(of).sum();
     }
 
-    /** Those that want pods. */
+    /** The ReplicaSets with a desired count above zero. */
     static List<ReplicaSet> active(Collection<ReplicaSet> sets) {
         return sets.stream().filter(rs -> replicas(rs) > 0).toList();
     }
 
-    /** The revision, 0 if there is none or it is no number. */
+    /** The revision, or 0 if it is missing or not a number. */
     static long revision(ReplicaSet rs) {
         return number(annotation(rs, REVISION));
     }
@@ -87,7 +87,7 @@ public final class ReplicaSets {
         return number == null ? 0 : number;
     }
 
-    /** The same list with {@code one} at its end, unless that is null. */
+    /** Returns a copy of the list with {@code one} appended, unless it is null. */
     static List<ReplicaSet> with(List<ReplicaSet> sets, ReplicaSet one) {
         List<ReplicaSet> result = new ArrayList<>(sets);
         if (one != null) {

@@ -6,12 +6,12 @@ import java.util.List;
 /**
  * The ReplicaSets of a Deployment.
  *
- * @param newOne the one with the Deployment's template, or null
+ * @param newOne the ReplicaSet with the Deployment's template, or null
  * @param old all others, oldest first
  */
 record Replicas(ReplicaSet newOne, List<ReplicaSet> old) {
 
-    /** All, the new one last. */
+    /** All ReplicaSets, with the new one last. */
     List<ReplicaSet> all() {
         return ReplicaSets.with(old, newOne);
     }

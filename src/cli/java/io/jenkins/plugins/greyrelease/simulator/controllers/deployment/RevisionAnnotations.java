@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The annotations by which a Deployment keeps its history on its ReplicaSets. */
+/** The ReplicaSet annotations that hold a Deployment's revision history. */
 final class RevisionAnnotations {
     private static final int MAX_HISTORY = 2000;
     private static final Pattern REVISION = Pattern.compile("-?[0-9]{1,18}");
@@ -29,9 +29,9 @@ final class RevisionAnnotations {
     }
 
     /**
-     * What the new ReplicaSet's annotations should be: the Deployment's own copied, the revision raised to
-     * {@code revision} if it is lower, and the former revision kept in the history. Example: a set of revision 1 that a
-     * rollback makes revision 3 has the history "1".
+     * Computes the new ReplicaSet's annotations. Copies the Deployment's annotations, raises the revision to
+     * {@code revision} if it is lower, and appends the former revision to the history. Example: if a rollback turns
+     * revision 1 into revision 3, the history is "1".
      */
     static Map<String, String> forNewSet(Deployment d, ReplicaSet rs, long revision) {
         Map<String, String> result = new TreeMap<>(of(rs));
@@ -56,7 +56,7 @@ final class RevisionAnnotations {
         return result;
     }
 
-    /** Adds how many pods the Deployment wants, and how many there may be. */
+    /** Adds the desired-replicas and max-replicas annotations. */
     static void addSizes(Deployment d, Map<String, String> annotations) {
         int wanted = DeploymentMath.replicas(d);
         annotations.put(ReplicaSets.DESIRED, Integer.toString(wanted));

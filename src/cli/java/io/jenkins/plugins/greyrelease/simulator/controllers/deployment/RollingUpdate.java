@@ -6,9 +6,13 @@ import io.jenkins.plugins.greyrelease.kube.KubeException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rolls a Deployment: the new ReplicaSet up and the old ones down, within surge and unavailable. */
+/**
+ * Performs a rolling update: scales the new ReplicaSet up and the old ones down, within maxSurge and maxUnavailable.
+ */
 final class RollingUpdate {
-    /** A ReplicaSet has more available pods than it wants: it is still shrinking, look again later. */
+    /**
+     * Returned if a ReplicaSet has more available pods than replicas. It is still scaling down, so the sync must wait.
+     */
     private static final int UNCLEAR = -1;
 
     private final DeploymentDraft draft;
@@ -19,7 +23,7 @@ final class RollingUpdate {
         this.scaler = scaler;
     }
 
-    /** Takes one step, and says whether it scaled a ReplicaSet. */
+    /** Performs one step, and returns whether it scaled a ReplicaSet. */
     boolean scaled(Replicas sets) {
         return scaledNew(sets) || scaledOld(sets);
     }
@@ -45,14 +49,14 @@ final class RollingUpdate {
             int cleaned = removeUnhealthy(left, most);
             return cleaned != UNCLEAR && cleaned + removeHealthy(left, sets.newOne()) > 0;
         } catch (KubeException refused) {
-            // as upstream: nothing is reported done; the change that refused this write brings the Deployment back
+            // As upstream, report no progress. The conflicting change requeues the Deployment.
             return false;
         }
     }
 
     /**
-     * How many old pods may go at most: all - minimum available - new ones not available yet. Example: 10 wanted, 2
-     * unavailable, 3 surge; 13 pods of which 5 new ones crash: 13 - 8 - 5 = 0.
+     * The maximum number of old pods to remove: total - minimum available - unavailable new pods. Example: with 10
+     * desired, maxUnavailable 2, maxSurge 3, and 13 pods of which 5 new ones crash, the result is 13 - 8 - 5 = 0.
      */
     static int mostToRemove(Deployment d, Replicas sets) {
         int all = ReplicaSets.sum(sets.all(), ReplicaSets::replicas);
@@ -61,7 +65,7 @@ final class RollingUpdate {
         return all - minimum - newMissing;
     }
 
-    /** First those that do not serve anyway: they would block the roll. */
+    /** Removes unavailable pods first, because they would block the rollout. */
     private int removeUnhealthy(List<ReplicaSet> old, int most) {
         int removed = 0;
         for (int i = 0; i < old.size() && removed < most; i++) {

@@ -1,2 +1,2 @@
-/** Deployments and ReplicaSets, after upstream. */
+/** The Deployment and ReplicaSet controllers, modelled on upstream Kubernetes. */
 package io.jenkins.plugins.greyrelease.simulator.controllers.deployment;

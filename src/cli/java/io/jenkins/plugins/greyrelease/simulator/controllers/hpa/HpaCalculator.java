@@ -11,15 +11,15 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * How many replicas a metric asks for.
+ * Calculates the replica count that a metric requires.
  *
  * <p>Source: Kubernetes 1.34, {@code replica_calculator.go}. Example: 10 pods with requests of 100m and a target of 60
- * % use 1,800m together, 180 %: ratio 3, so 30 replicas; at 630m the ratio 1.05 is within the tolerance of 0.1 and the
- * number stays.
+ * % use 1,800m together, or 180 %. The ratio is 3, which gives 30 replicas. At 630m the ratio of 1.05 is within the
+ * tolerance of 0.1, so the count is unchanged.
  */
 final class HpaCalculator {
 
-    /** How far the ratio may be off, each way, before anything is done. */
+    /** How far the ratio may deviate from 1 in each direction before the HPA scales. */
     record Tolerance(double down, double up) {
         /** The controller's default. */
         static final Tolerance DEFAULT = new Tolerance(0.1, 0.1);
@@ -30,29 +30,29 @@ final class HpaCalculator {
     }
 
     /**
-     * What a metric asks for.
+     * The replica count that a metric proposes.
      *
-     * @param replicas the number
-     * @param milli the average of one pod, in thousandths of the unit
-     * @param percent utilisation of the requests; -1 where that is not the question
+     * @param replicas the proposed count
+     * @param milli the average per pod, in thousandths of the unit
+     * @param percent the utilisation of the requests, or -1 if not applicable
      */
     record Proposal(int replicas, long milli, int percent) {}
 
-    /** Usage against target. */
+    /** The ratio of usage to target. */
     record Ratio(double ratio, long milli, int percent) {}
 
     /**
-     * What is measured against what.
+     * Defines how a metric is compared with its target.
      *
-     * @param cpu whether young pods' samples are to be doubted
-     * @param ratio usage of these pods against the target
-     * @param full what a pod without a sample is taken to use when the others use too little
+     * @param cpu whether the samples of recently started pods are unreliable
+     * @param ratio computes the ratio of the given pods' usage to the target
+     * @param full the usage assumed for a pod without a sample when scaling down
      */
     record Measure(boolean cpu, Function<Map<String, HpaSample>, Ratio> ratio, ToLongFunction<String> full) {}
 
     private HpaCalculator() {}
 
-    /** Percent of the requests. */
+    /** A utilisation target, as a percentage of the requests. */
     static Measure utilization(boolean cpu, Map<String, Long> requests, int target) {
         return new Measure(
                 cpu,
@@ -69,7 +69,7 @@ final class HpaCalculator {
                 pod -> requests.getOrDefault(pod, 0L) * Math.max(100, target) / 100);
     }
 
-    /** An average for each pod, in thousandths of the unit. */
+    /** An average-value target per pod, in thousandths of the unit. */
     static Measure average(boolean cpu, long target) {
         return new Measure(
                 cpu,
@@ -84,9 +84,9 @@ final class HpaCalculator {
     }
 
     /**
-     * The replicas that a metric of the pods asks for.
+     * Calculates the replicas for a per-pod metric.
      *
-     * @throws HpaFailure if no pod has a sample that counts
+     * @throws HpaFailure if no pod has a usable sample
      */
     static Proposal ofPods(
             int current,
@@ -123,7 +123,9 @@ final class HpaCalculator {
                 first);
     }
 
-    /** Pods that say nothing are taken to speak against the change: full on the way down, idle on the way up. */
+    /**
+     * Fills in missing samples so that they dampen the change: full usage when scaling down, and none when scaling up.
+     */
     private static void assume(
             Map<String, HpaSample> samples, HpaPodGroups groups, double ratio, Measure measure, Instant now) {
         for (String pod : groups.missing()) {
@@ -152,7 +154,7 @@ final class HpaCalculator {
         return new Proposal(replicas, seen.milli(), seen.percent());
     }
 
-    /** The replicas that a total asks for, against a target for the total. */
+    /** Calculates the replicas for an aggregate metric with a target for the total. */
     static Proposal ofTotal(int current, Collection<Pod> pods, long total, long target, Tolerance tolerance) {
         double ratio = (double) total / target;
         if (current == 0) {
@@ -164,7 +166,7 @@ final class HpaCalculator {
         return new Proposal(tolerance.holds(ratio) ? current : (int) Math.ceil(ratio * ready), total, -1);
     }
 
-    /** The replicas that a total asks for, against a target for each pod. */
+    /** Calculates the replicas for an aggregate metric with a target per pod. */
     static Proposal ofTotalPerPod(int current, long total, long target, Tolerance tolerance) {
         double ratio = (double) total / ((double) target * current);
         int replicas = tolerance.holds(ratio) ? current : (int) Math.ceil((double) total / target);

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The horizontal autoscaler: looks at each HPA every 15 seconds, however often it changes.
+ * The horizontal pod autoscaler. Syncs each HPA every 15 seconds, regardless of how often it changes.
  *
- * <p>Source: Kubernetes 1.34, {@code pkg/controller/podautoscaler/horizontal.go}. Not copied: events, and clusters in
- * which the metrics API is slow.
+ * <p>Source: Kubernetes 1.34, {@code pkg/controller/podautoscaler/horizontal.go}. Not simulated: events, and a slow
+ * metrics API.
  */
 public final class HpaController extends Controller {
     static final String WHO = "horizontal-pod-autoscaler";

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricStatus;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The status of an HPA while one sync works on it. */
+/** The working copy of an HPA's status during one sync. */
 final class HpaDraft {
     private final HorizontalPodAutoscaler hpa;
     private final HorizontalPodAutoscalerStatus before;
@@ -26,7 +26,7 @@ final class HpaDraft {
         this.lastScale = before.getLastScaleTime();
     }
 
-    /** Sets a condition; its time moves only when its status does. */
+    /** Sets a condition. Its transition time changes only if its status does. */
     void condition(String type, boolean status, String reason, String message) {
         String value = status ? "True" : "False";
         for (int i = 0; i < conditions.size(); i++) {
@@ -48,7 +48,7 @@ final class HpaDraft {
         lastScale = now;
     }
 
-    /** What the status said was wanted, for a sync that comes to no decision. */
+    /** The previous desiredReplicas, for a sync that computes no new value. */
     int desiredBefore() {
         return before.getDesiredReplicas() == null ? 0 : before.getDesiredReplicas();
     }
@@ -67,7 +67,10 @@ final class HpaDraft {
                 : new HorizontalPodAutoscalerBuilder(hpa).withStatus(status).build();
     }
 
-    /** The HPA with conditions alone changed, or null: when its target could not even be read. */
+    /**
+     * The HPA with only its conditions updated, or null if they are unchanged. Used when the scale target cannot be
+     * read.
+     */
     HorizontalPodAutoscaler changedConditions() {
         HorizontalPodAutoscalerStatus status = new HorizontalPodAutoscalerStatusBuilder(before)
                 .withConditions(conditions)

@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.simulator.controllers.hpa;
 
-/** A metric that gives no number of replicas; the message is what the HPA's condition says. */
+/** Thrown if a metric yields no replica count. The message is used in the HPA's condition. */
 final class HpaFailure extends Exception {
     private static final long serialVersionUID = 1L;
 

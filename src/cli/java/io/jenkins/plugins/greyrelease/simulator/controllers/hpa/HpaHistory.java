@@ -7,49 +7,52 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * What the controller remembers of one HPA: recommendations, and changes made. It is lost with the process.
+ * The controller's in-memory history of recommendations and scale events for one HPA. It is lost on restart.
  *
- * <p>Upstream reuses the slots of old entries; what is older than the window given is simply dropped here, which gives
- * the same answers.
+ * <p>Upstream reuses the slots of old entries. This class drops entries that are older than the given window, which
+ * gives the same results.
  */
 final class HpaHistory {
 
-    /** A number at a time since the beginning. */
+    /** A count and its elapsed simulation time. */
     private record Entry(Duration at, int number) {}
 
     private final List<Entry> recommendations = new ArrayList<>();
     private final List<Entry> ups = new ArrayList<>();
     private final List<Entry> downs = new ArrayList<>();
 
-    /** The first look at the target's replicas counts as a recommendation. */
+    /** Records the first observed replica count as a recommendation. */
     void first(Duration now, int replicas) {
         if (recommendations.isEmpty()) {
             recommendations.add(new Entry(now, replicas));
         }
     }
 
-    /** The lowest recommendation younger than {@code window}, and {@code proposed}. */
+    /** The minimum of {@code proposed} and the recommendations within {@code window}. */
     int lowest(Duration now, Duration window, int proposed) {
         return within(recommendations, now, window).reduce(proposed, Math::min);
     }
 
-    /** The highest recommendation younger than {@code window}, and {@code proposed}. */
+    /** The maximum of {@code proposed} and the recommendations within {@code window}. */
     int highest(Duration now, Duration window, int proposed) {
         return within(recommendations, now, window).reduce(proposed, Math::max);
     }
 
-    /** As {@link #highest}, with the recommendation of just {@code window} ago: the rule without behavior. */
+    /**
+     * Like {@link #highest}, but includes a recommendation from exactly {@code window} ago, as for HPAs without
+     * {@code behavior}.
+     */
     int highestInclusive(Duration now, Duration window, int proposed) {
         return highest(now, window.plusNanos(1), proposed);
     }
 
-    /** Remembers a recommendation and forgets those older than {@code window}. */
+    /** Records a recommendation and drops those older than {@code window}. */
     void recommend(Duration now, Duration window, int proposed) {
         forget(recommendations, now, window);
         recommendations.add(new Entry(now, proposed));
     }
 
-    /** Remembers a change of the target; keeps {@code window} of them. */
+    /** Records a scale event and drops those older than {@code window}. */
     void scaled(Duration now, Duration window, int from, int to) {
         List<Entry> changes = to > from ? ups : downs;
         forget(changes, now, window);
@@ -61,7 +64,7 @@ final class HpaHistory {
         return within(ups, now, period).sum();
     }
 
-    /** Pods taken away in the last {@code period}. */
+    /** Pods removed in the last {@code period}. */
     int removed(Duration now, Duration period) {
         return within(downs, now, period).sum();
     }

@@ -6,38 +6,39 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBeh
 import java.time.Duration;
 
 /**
- * From what the metrics ask for to what is done: stabilisation, speed limits, minimum and maximum.
+ * Turns the metrics' proposal into the final replica count by applying stabilisation, rate limits, minReplicas and
+ * maxReplicas.
  *
- * <p>Source: Kubernetes 1.34, {@code horizontal.go}, {@code normalizeDesiredReplicas} and {@code
- * normalizeDesiredReplicasWithBehaviors}. Example without behavior: 10 pods that should be 40 become 20 now (never more
- * than twice as many, or 4, at once); with {@code scaleUp: {policies: [Pods 3 in 60 s]}} they become 13 and stay so for
- * a minute.
+ * <p>Source: Kubernetes 1.34, {@code horizontal.go}, {@code normalizeDesiredReplicas} and
+ * {@code normalizeDesiredReplicasWithBehaviors}. Example: without behavior, 10 pods with a proposal of 40 become 20,
+ * because one step is limited to the larger of twice the count and 4. With {@code scaleUp: {policies: [Pods 3 in 60
+ * s]}} they become 13 and stay at 13 for a minute.
  */
 final class HpaLimits {
-    /** The controller's own stabilisation window for scaling down. */
+    /** The controller's default stabilisation window for scaling down. */
     static final Duration DOWN_WINDOW = Duration.ofMinutes(5);
 
     private static final String IN_RANGE = "the desired count is within the acceptable range";
 
     /**
-     * The bounds in force.
+     * The effective bounds.
      *
      * @param min minReplicas
      * @param max maxReplicas
-     * @param behavior null if absent, else complete with its defaults
+     * @param behavior the fully defaulted behavior, or null if absent
      */
     record Bounds(int min, int max, HorizontalPodAutoscalerBehavior behavior) {}
 
     /**
-     * What to do, and why not what was asked.
+     * The final count, and the reasons why it differs from the proposal.
      *
-     * @param replicas the number to set
-     * @param able reason and message of the condition AbleToScale, which is true
-     * @param limited the condition ScalingLimited
+     * @param replicas the count to set
+     * @param able the reason and message of the AbleToScale condition, which is true
+     * @param limited the reason and message of the ScalingLimited condition
      */
     record Outcome(int replicas, Reason able, Reason limited, boolean isLimited) {}
 
-    /** A condition's words. */
+    /** The reason and message of a condition. */
     record Reason(String reason, String message) {}
 
     private record Capped(int replicas, Reason reason) {}
@@ -46,7 +47,7 @@ final class HpaLimits {
 
     private HpaLimits() {}
 
-    /** Decides, and remembers {@code proposed} as a recommendation. */
+    /** Computes the final count, and records {@code proposed} as a recommendation. */
     static Outcome apply(HpaHistory history, Duration now, Bounds bounds, int current, int proposed) {
         return bounds.behavior() == null
                 ? plain(history, now, bounds, current, proposed)
@@ -120,7 +121,7 @@ final class HpaLimits {
         return new Capped(wanted, new Reason("DesiredWithinRange", IN_RANGE));
     }
 
-    /** Most replicas that these rules allow now. */
+    /** The maximum replica count that these rules currently allow. */
     static int upLimit(HpaHistory history, Duration now, HPAScalingRules rules, int current) {
         if ("Disabled".equals(rules.getSelectPolicy())) {
             return current;
@@ -137,7 +138,7 @@ final class HpaLimits {
         return result;
     }
 
-    /** Fewest replicas that these rules allow now. */
+    /** The minimum replica count that these rules currently allow. */
     static int downLimit(HpaHistory history, Duration now, HPAScalingRules rules, int current) {
         if ("Disabled".equals(rules.getSelectPolicy())) {
             return current;
@@ -159,7 +160,7 @@ final class HpaLimits {
         return current - history.added(now, period) + history.removed(now, period);
     }
 
-    /** The longest period that any policy of this direction looks back. */
+    /** The longest period among the policies of one direction. */
     static Duration longestPeriod(HPAScalingRules rules) {
         return Duration.ofSeconds(rules.getPolicies().stream()
                 .mapToInt(HPAScalingPolicy::getPeriodSeconds)

@@ -16,19 +16,19 @@ import java.util.Collection;
 import java.util.Map;
 
 /**
- * One metric of an HPA's list: what it asks for and what the HPA's status says of it.
+ * Evaluates one metric of an HPA into a proposed replica count and a metric status.
  *
  * <p>Source: Kubernetes 1.34, {@code horizontal.go}, {@code computeStatusFor…}.
  */
 final class HpaMetric {
 
     /**
-     * What is being scaled.
+     * The scale target.
      *
-     * @param app name of the scale target
+     * @param app the target's name
      * @param current its {@code spec.replicas}
      * @param status its {@code status.replicas}
-     * @param pods all pods under its selector
+     * @param pods all pods that match its selector
      */
     record Subject(
             String namespace,
@@ -40,11 +40,11 @@ final class HpaMetric {
             Instant now) {}
 
     /**
-     * The answer.
+     * The result for one metric.
      *
-     * @param replicas asked for
-     * @param name for the reason of a rescale
-     * @param status for {@code currentMetrics}
+     * @param replicas the proposed count
+     * @param name the metric's description, for the reason of a rescale
+     * @param status the entry for {@code currentMetrics}
      */
     record Answer(int replicas, String name, MetricStatus status) {}
 
@@ -54,7 +54,6 @@ final class HpaMetric {
         this.metrics = metrics;
     }
 
-    /** What this metric asks for. */
     Answer compute(MetricSpec spec, Subject subject) throws HpaFailure {
         return switch (spec.getType()) {
             case "Resource" -> resource(spec, subject, spec.getResource().getName(), "");

@@ -12,19 +12,19 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which of an app's pods count how, by name.
+ * Groups an app's pod names by how they count in the calculation.
  *
  * <p>Source: Kubernetes 1.34, {@code replica_calculator.go}, {@code groupPods}.
  *
- * @param ready how many have a metric that counts
- * @param unready pending, or (for CPU) too young for their metric to mean anything
- * @param missing running without a metric
- * @param ignored on their way out, or failed
+ * @param ready the number of pods with a usable sample
+ * @param unready pods that are pending or, for CPU, too new for a meaningful sample
+ * @param missing running pods without a sample
+ * @param ignored terminating or failed pods
  */
 record HpaPodGroups(int ready, Set<String> unready, Set<String> missing, Set<String> ignored) {
-    /** After its start a pod's CPU may be that of starting up. */
+    /** For this long after a pod starts, its CPU usage may reflect startup work. */
     private static final Duration CPU_INITIALIZATION = Duration.ofMinutes(5);
-    /** A pod that turned unready this soon after its start has never been ready. */
+    /** A pod that became unready within this time of its start is assumed never to have been ready. */
     private static final Duration INITIAL_READINESS_DELAY = Duration.ofSeconds(30);
 
     static HpaPodGroups of(Collection<Pod> pods, Map<String, HpaSample> samples, boolean cpu, Instant now) {

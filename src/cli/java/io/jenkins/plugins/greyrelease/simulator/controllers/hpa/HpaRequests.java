@@ -9,15 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What pods request of a resource, in thousandths: the sum of their containers, restartable init containers too. */
+/**
+ * Calculates each pod's request for a resource, in thousandths, as the sum over its containers and restartable init
+ * containers.
+ */
 final class HpaRequests {
     private HpaRequests() {}
 
     /**
-     * By pod name.
+     * Returns the requests by pod name.
      *
-     * @param container only this one; empty for all
-     * @throws HpaFailure if one of them requests nothing
+     * @param container the only container to count, or an empty string for all
+     * @throws HpaFailure if a container has no request for the resource
      */
     static Map<String, Long> of(Collection<Pod> pods, String resource, String container) throws HpaFailure {
         Map<String, Long> requests = new TreeMap<>();

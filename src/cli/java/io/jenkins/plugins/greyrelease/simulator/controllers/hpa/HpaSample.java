@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * One pod's metric.
+ * One sample of a pod's metric.
  *
  * @param milli thousandths of the metric's unit; millicores for CPU
- * @param at when it was taken
- * @param window over which it was averaged
+ * @param at the time of the sample
+ * @param window the period over which it was averaged
  */
 record HpaSample(long milli, Instant at, Duration window) {}

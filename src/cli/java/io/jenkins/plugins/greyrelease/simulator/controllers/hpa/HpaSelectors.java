@@ -8,7 +8,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The selectors that HPAs scale under: two HPAs on one pod are ambiguous. */
+/** Tracks the selectors of all HPA targets, to detect pods that more than one HPA controls. */
 final class HpaSelectors {
     private final NavigableMap<String, LabelSelector> selectors = new TreeMap<>();
 

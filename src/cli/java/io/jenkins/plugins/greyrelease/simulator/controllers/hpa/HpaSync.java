@@ -20,7 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 
-/** One look at one HPA: {@code reconcileAutoscaler}. */
+/** One sync of one HPA, like {@code reconcileAutoscaler} upstream. */
 final class HpaSync {
     private static final String ABLE = "AbleToScale";
     private static final String ACTIVE = "ScalingActive";
@@ -49,7 +49,7 @@ final class HpaSync {
         this.now = context.time().elapsed();
     }
 
-    /** Reads, decides, scales and writes the status; whatever fails is tried again at the next look. */
+    /** Reads the target, computes the count, scales, and writes the status. Failures are retried at the next sync. */
     void run() {
         HpaTarget target;
         try {
@@ -77,7 +77,7 @@ final class HpaSync {
         }
     }
 
-    /** Outside of its bounds the target is set back to them without a look at any metric. */
+    /** A target outside its bounds is scaled to the nearest bound without evaluating metrics. */
     private int desired(HpaTarget target) throws HpaFailure {
         int min = hpa.getSpec().getMinReplicas() == null ? 1 : hpa.getSpec().getMinReplicas();
         int max = hpa.getSpec().getMaxReplicas();
@@ -106,7 +106,7 @@ final class HpaSync {
         return outcome.replicas();
     }
 
-    /** The most that any metric asks for; with a broken metric in the list never less than there is. */
+    /** The highest proposal of any metric. If any metric fails, the HPA never scales down. */
     private int proposed(HpaTarget target) throws HpaFailure {
         Collection<Pod> pods = podsOfThisAlone(target);
         HpaMetric.Subject subject = new HpaMetric.Subject(
@@ -213,7 +213,10 @@ final class HpaSync {
         return own == null ? absent : own.getNumericalAmount().doubleValue();
     }
 
-    /** A conflict means that the HPA was changed meanwhile: the next look, in 15 seconds, sees it, as upstream. */
+    /**
+     * Ignores a conflict, as upstream does. The HPA has changed, and the next sync in 15 seconds will use the new
+     * version.
+     */
     private void write(HorizontalPodAutoscaler changed) {
         if (changed == null) {
             return;

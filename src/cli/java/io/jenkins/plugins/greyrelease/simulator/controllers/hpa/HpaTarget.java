@@ -9,9 +9,8 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.simulator.apiserver.SimulatedApi;
 
 /**
- * What an HPA scales, as the scale subresource shows it.
+ * An HPA's target, as the scale subresource exposes it.
  *
- * @param kind of the target
  * @param replicas {@code spec.replicas}
  * @param status {@code status.replicas}
  */
@@ -24,10 +23,10 @@ record HpaTarget(
         LabelSelector selector) {
 
     /**
-     * Reads the target, live.
+     * Reads the target live.
      *
-     * @throws HpaFailure if targets of this kind cannot be scaled here
-     * @throws io.jenkins.plugins.greyrelease.kube.KubeException as the server answers
+     * @throws HpaFailure if the simulator cannot scale this kind
+     * @throws io.jenkins.plugins.greyrelease.kube.KubeException if the server returns an error
      */
     static HpaTarget read(SimulatedApi api, String namespace, CrossVersionObjectReference target) throws HpaFailure {
         return switch (target.getKind()) {

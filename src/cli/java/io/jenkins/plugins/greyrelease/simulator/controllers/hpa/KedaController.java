@@ -15,10 +15,10 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
- * KEDA's operator: makes an HPA for each ScaledObject, and takes it away while the ScaledObject is paused.
+ * The KEDA operator. Creates an HPA for each ScaledObject, and deletes it while the ScaledObject is paused.
  *
- * <p>Source: KEDA 2.17, {@code controllers/keda/scaledobject_controller.go}, as documented. Not copied: scaling between
- * 0 and 1, fallbacks, and the ScaledObject's status.
+ * <p>Source: KEDA 2.17, {@code controllers/keda/scaledobject_controller.go}, as documented. Not simulated: scaling
+ * between 0 and 1, fallbacks, and the ScaledObject's status.
  */
 public final class KedaController extends Controller {
     static final String WHO = "keda-operator";
@@ -99,7 +99,7 @@ public final class KedaController extends Controller {
         }
     }
 
-    /** Compared without behavior where KEDA sets none of it itself: the server fills a behavior with defaults. */
+    /** Does not compare the contents of behavior, because the API server fills it with defaults. */
     private static boolean differs(HorizontalPodAutoscaler there, HorizontalPodAutoscaler wanted) {
         boolean sameNumbers = there.getSpec()
                         .getMinReplicas()

@@ -15,11 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The HPA that KEDA makes for a ScaledObject.
+ * Builds the HPA that KEDA creates for a ScaledObject.
  *
- * <p>Triggers {@code cpu} and {@code memory} become resource metrics in percent of the requests; any other becomes an
- * external metric {@code s<index>-<type>} with the trigger's {@code threshold} for each pod, so a {@link LoadModel}
- * names it so.
+ * <p>The triggers {@code cpu} and {@code memory} become resource utilisation metrics. Any other trigger becomes an
+ * external metric {@code s<index>-<type>}, with the trigger's {@code threshold} as the target per pod. A
+ * {@link LoadModel} must use that metric name.
  */
 final class KedaHpa {
     private KedaHpa() {}
@@ -28,7 +28,7 @@ final class KedaHpa {
         return "keda-hpa-" + scaledObject.getMetadata().getName();
     }
 
-    /** The Deployment's name, or empty if something else is scaled. */
+    /** The target Deployment's name, or an empty string if the target is of another kind. */
     static String target(GenericKubernetesResource scaledObject) {
         JsonNode target = spec(scaledObject).path("scaleTargetRef");
         return "Deployment".equals(target.path("kind").asText("Deployment"))

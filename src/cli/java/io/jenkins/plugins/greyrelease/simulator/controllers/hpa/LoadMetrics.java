@@ -18,8 +18,8 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * The metrics server of a simulated cluster: takes each running pod's share of the load every 15 seconds, averaged over
- * the last 30. A pod younger than that has no sample yet.
+ * Samples each running pod's share of the load every 15 seconds, as a metrics server does, with a 30-second window. A
+ * pod younger than the window has no sample yet.
  */
 final class LoadMetrics {
     private static final Duration EVERY = Duration.ofSeconds(15);
@@ -34,9 +34,9 @@ final class LoadMetrics {
     }
 
     /**
-     * A sample of each pod that has one, by name; empty if the app has no such load.
+     * The samples by pod name, or empty if the app has no load for this metric.
      *
-     * @param app name of the stable Deployment
+     * @param app the name of the stable Deployment
      * @param pods all pods of the app
      */
     Optional<Map<String, HpaSample>> samples(String namespace, String app, String metric, Collection<Pod> pods) {

@@ -6,26 +6,29 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The load on the apps of one simulated cluster: what their pods' metrics are made from. An app is named by its stable
- * Deployment; a canary's pods serve the same load.
+ * The load on the apps of one simulated cluster, from which pod metrics are derived. An app is identified by its stable
+ * Deployment, and canary pods serve the same load.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Threads: the simulation thread only.
  */
 public final class LoadModel {
 
-    /** What more pods do to one pod's share. */
+    /** How the load is distributed over the pods. */
     public enum Sharing {
-        /** The serving pods share the total: twice the pods, half the load on each. */
+        /** The serving pods share the total, so twice the pods means half the load on each. */
         SHARED,
-        /** Every running pod has all of it, however many there are: a leak, a queue that nobody drains. */
+        /**
+         * Every running pod has the full load regardless of the pod count, as with a leak or a queue that is never
+         * drained.
+         */
         PER_POD
     }
 
     /**
      * One metric of one app.
      *
-     * @param metric {@code cpu} (millicores), {@code memory} (bytes) or the name of a metric of the app's own
-     * @param trace total over the app's pods, or for each, as {@code sharing} says
+     * @param metric {@code cpu} (millicores), {@code memory} (bytes) or the name of a custom metric
+     * @param trace the total or per-pod load, depending on {@code sharing}
      */
     public record Load(String metric, LoadTrace trace, Sharing sharing) {
 
@@ -39,7 +42,7 @@ public final class LoadModel {
 
     private final Map<Key, Load> loads = new HashMap<>();
 
-    /** Sets one metric of an app, in place of an earlier one. */
+    /** Sets one metric of an app, replacing any earlier value. */
     public LoadModel put(String namespace, String app, Load load) {
         loads.put(new Key(namespace, app, load.metric()), load);
         return this;
@@ -60,7 +63,7 @@ public final class LoadModel {
                         : load);
     }
 
-    /** One metric of an app; empty if it has none, as in a cluster without a metrics server. */
+    /** One metric of an app, or empty if it has none, as in a cluster without a metrics server. */
     public Optional<Load> of(String namespace, String app, String metric) {
         return Optional.ofNullable(loads.get(new Key(namespace, app, metric)));
     }

@@ -6,8 +6,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The load on an app over virtual time: straight lines between points, flat before the first and after the last, and
- * steps that multiply everything from their moment on.
+ * The load on an app over virtual time. It is interpolated linearly between points, is constant before the first and
+ * after the last, and can be multiplied by a factor from a given time on.
  *
  * <p>Immutable.
  */
@@ -20,15 +20,15 @@ public final class LoadTrace {
         this.factors = factors;
     }
 
-    /** The same load for ever; zero or more. */
+    /** Creates a constant, non-negative load. */
     public static LoadTrace constant(double load) {
         return new LoadTrace(new TreeMap<>(Map.of(0L, load)), new TreeMap<>());
     }
 
     /**
-     * Straight lines between these points.
+     * Creates a load that is interpolated between the points.
      *
-     * @param points at least one; loads of zero or more
+     * @param points at least one point, with non-negative loads
      */
     public static LoadTrace of(Map<Duration, Double> points) {
         if (points.isEmpty()) {
@@ -39,7 +39,7 @@ public final class LoadTrace {
         return new LoadTrace(all, new TreeMap<>());
     }
 
-    /** The same load, everything later by {@code delay}. */
+    /** Returns this trace shifted later by {@code delay}. */
     public LoadTrace after(Duration delay) {
         return new LoadTrace(later(points, delay), later(factors, delay));
     }
@@ -50,14 +50,14 @@ public final class LoadTrace {
         return moved;
     }
 
-    /** When the last point is. */
+    /** The time of the last point. */
     public Duration length() {
         return Duration.ofNanos(points.lastKey());
     }
 
     /**
-     * This load, multiplied by {@code factor} from {@code at} on, in place of an earlier factor: {@code x3} and later
-     * {@code x1} is a spike.
+     * Returns this load multiplied by {@code factor} from {@code at} on. The factor replaces any earlier one, so
+     * {@code x3} followed by {@code x1} is a spike.
      */
     public LoadTrace times(double factor, Duration at) {
         NavigableMap<Long, Double> more = new TreeMap<>(factors);
@@ -65,7 +65,7 @@ public final class LoadTrace {
         return new LoadTrace(points, more);
     }
 
-    /** The load at this time since the beginning of the simulation. */
+    /** The load at the given elapsed simulation time. */
     public double at(Duration elapsed) {
         long now = elapsed.toNanos();
         Map.Entry<Long, Double> factor = factors.floorEntry(now);

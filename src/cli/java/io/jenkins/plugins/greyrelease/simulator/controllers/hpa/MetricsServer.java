@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The metrics API of a simulated cluster, {@code metrics.k8s.io/v1beta1}: what pods of apps with a load use. All of a
- * pod's usage is told of its first container. Pods of apps without a load have no metrics.
+ * The {@code metrics.k8s.io/v1beta1} API of a simulated cluster. A pod's entire usage is attributed to its first
+ * container. Pods of apps without a load have no metrics.
  */
 public final class MetricsServer {
     private static final List<String> RESOURCES = List.of("cpu", "memory");
@@ -31,7 +31,7 @@ public final class MetricsServer {
         this.metrics = new LoadMetrics(load, context.time());
     }
 
-    /** @param namespace null for all */
+    /** @param namespace null for all namespaces */
     public List<GenericKubernetesResource> list(String namespace) {
         List<GenericKubernetesResource> all = new ArrayList<>();
         for (Deployment app : context.deployments().list(namespace)) {
@@ -78,7 +78,7 @@ public final class MetricsServer {
                 .build();
     }
 
-    /** As metrics-server writes it: {@code 15.25s}. */
+    /** Formats a duration as metrics-server does: {@code 15.25s}. */
     private static String asGo(Duration window) {
         return BigDecimal.valueOf(window.toMillis(), 3).stripTrailingZeros().toPlainString() + "s";
     }

@@ -1,2 +1,2 @@
-/** Autoscalers, KEDA, and the load that they see, after upstream. */
+/** The HPA and KEDA controllers, modelled on upstream, and the simulated load that drives them. */
 package io.jenkins.plugins.greyrelease.simulator.controllers.hpa;

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a container has written, and who reads along. */
+/** A container's log lines and the listeners that follow them. */
 final class ContainerLog {
     private record Written(Instant at, String text) {}
 
@@ -21,7 +21,7 @@ final class ContainerLog {
         List.copyOf(readers).forEach(each -> each.line(at, text));
     }
 
-    /** Nothing more is written. */
+    /** Ends the log and closes all listeners. */
     void end() {
         ended = true;
         List<LogListener> last = List.copyOf(readers);
@@ -29,7 +29,7 @@ final class ContainerLog {
         last.forEach(each -> each.closed(Optional.empty()));
     }
 
-    /** @param since counts from the beginning of its second, as the real server has it */
+    /** @param since truncated to whole seconds, as on a real server */
     Watch follow(Optional<Instant> since, LogListener reader) {
         Instant from = since.map(at -> at.truncatedTo(ChronoUnit.SECONDS)).orElse(Instant.MIN);
         lines.stream().filter(each -> !each.at.isBefore(from)).forEach(each -> reader.line(each.at, each.text));

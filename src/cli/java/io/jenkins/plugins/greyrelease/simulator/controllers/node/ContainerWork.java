@@ -4,33 +4,31 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a container of a pod does that runs once ({@code restartPolicy: Never}), as those of Jobs are.
+ * The behaviour of a container in a run-once pod ({@code restartPolicy: Never}), such as a Job's pod.
  *
- * @param takes from its start to its end
- * @param exitCode 0: it did what it was to do
- * @param reason as the kubelet reports it: {@code Completed}, {@code Error}, {@code OOMKilled}
- * @param message what it leaves in its termination log; empty: nothing
- * @param log the lines it writes, in equal distances
+ * @param takes the run time
+ * @param exitCode 0 for success
+ * @param reason the reason that the kubelet reports: {@code Completed}, {@code Error} or {@code OOMKilled}
+ * @param message the termination message, or an empty string
+ * @param log the log lines, which are written at equal intervals
  */
 public record ContainerWork(Duration takes, int exitCode, String reason, String message, List<String> log) {
-    /** Done in half a minute, without a word. */
+    /** Succeeds after 30 seconds without output. */
     public static final ContainerWork DONE = succeeds(Duration.ofSeconds(30), "", List.of());
 
     public ContainerWork {
         log = List.copyOf(log);
     }
 
-    /** It does what it was to do. */
     public static ContainerWork succeeds(Duration takes, String message, List<String> log) {
         return new ContainerWork(takes, 0, "Completed", message, log);
     }
 
-    /** It ends with an error. */
     public static ContainerWork fails(Duration takes, int exitCode, List<String> log) {
         return new ContainerWork(takes, exitCode, "Error", "", log);
     }
 
-    /** It uses more memory than it may. */
+    /** A container that is OOM-killed after the given time. */
     public static ContainerWork runsOutOfMemory(Duration after, List<String> log) {
         return new ContainerWork(after, 137, "OOMKilled", "", log);
     }

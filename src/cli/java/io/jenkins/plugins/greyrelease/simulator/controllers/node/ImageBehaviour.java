@@ -4,17 +4,17 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How containers of an image behave on a simulated node.
+ * The behaviour of an image's containers on a simulated node.
  *
- * @param pull how long a node that does not have the image needs to get it
- * @param startUp how long the process needs from its start until it could answer a readiness probe
- * @param termination how long it needs to end after SIGTERM; cut at the pod's grace period
- * @param pullable whether it can be pulled at all
- * @param secret name of the pull secret without which the registry refuses; empty: anybody may pull
- * @param becomesReady whether its readiness probe ever succeeds; without a probe the pod is not ready either
- * @param crashAfter how long after each start it exits with an error; empty for never
- * @param initFails whether the init containers of its pods end with an error
- * @param complains whether it writes errors to its log
+ * @param pull the time to pull the image on a node that does not have it
+ * @param startUp the time from the process's start until it can pass a readiness probe
+ * @param termination the time to exit after SIGTERM, capped at the pod's grace period
+ * @param pullable whether the image can be pulled at all
+ * @param secret the name of the required pull secret, or empty for a public image
+ * @param becomesReady whether the container ever becomes ready, with or without a readiness probe
+ * @param crashAfter the time after each start at which the container fails, or empty if it never does
+ * @param initFails whether the init containers of its pods fail
+ * @param complains whether the container logs errors
  */
 public record ImageBehaviour(
         Duration pull,
@@ -27,7 +27,7 @@ public record ImageBehaviour(
         boolean initFails,
         boolean complains) {
 
-    /** Pulled in 3 s, up in 2 s, ends in 1 s. */
+    /** Is pulled in 3 s, starts in 2 s, and exits in 1 s. */
     public static final ImageBehaviour NORMAL = new ImageBehaviour(
             Duration.ofSeconds(3),
             Duration.ofSeconds(2),
@@ -39,13 +39,16 @@ public record ImageBehaviour(
             false,
             false);
 
-    /** The registry does not have it. A node that has it already still starts it. */
+    /** The image is missing from the registry. A node that has it cached can still start it. */
     public ImageBehaviour pullsNever() {
         return new ImageBehaviour(
                 pull, startUp, termination, false, secret, becomesReady, crashAfter, initFails, complains);
     }
 
-    /** The registry wants a password: the pod has to name this secret, and the namespace to have it. */
+    /**
+     * The registry requires credentials: the pod must reference this secret, and the secret must exist in its
+     * namespace.
+     */
     public ImageBehaviour needsSecret(String name) {
         return new ImageBehaviour(
                 pull,
@@ -59,48 +62,48 @@ public record ImageBehaviour(
                 complains);
     }
 
-    /** It runs, but is never ready. */
+    /** The container runs but never becomes ready. */
     public ImageBehaviour neverReady() {
         return new ImageBehaviour(
                 pull, startUp, termination, pullable, secret, false, crashAfter, initFails, complains);
     }
 
-    /** It exits with an error so long after each start. */
+    /** The container fails at the given time after each start. */
     public ImageBehaviour crashesAfter(Duration running) {
         return new ImageBehaviour(
                 pull, startUp, termination, pullable, secret, becomesReady, Optional.of(running), initFails, complains);
     }
 
-    /** It never begins: the first init container of its pods ends with an error, each time. */
+    /** The container never starts, because the pod's first init container always fails. */
     public ImageBehaviour failsInit() {
         return new ImageBehaviour(
                 pull, startUp, termination, pullable, secret, becomesReady, crashAfter, true, complains);
     }
 
-    /** It runs and serves, and writes errors to its log. */
+    /** The container serves requests but logs errors. */
     public ImageBehaviour logsErrors() {
         return new ImageBehaviour(
                 pull, startUp, termination, pullable, secret, becomesReady, crashAfter, initFails, true);
     }
 
-    /** It needs so long to come up. */
+    /** Sets the startup time. */
     public ImageBehaviour startsIn(Duration newStartUp) {
         return new ImageBehaviour(
                 pull, newStartUp, termination, pullable, secret, becomesReady, crashAfter, initFails, complains);
     }
 
-    /** A node needs so long to pull it. */
+    /** Sets the pull time. */
     public ImageBehaviour pullsIn(Duration newPull) {
         return new ImageBehaviour(
                 newPull, startUp, termination, pullable, secret, becomesReady, crashAfter, initFails, complains);
     }
 
-    /** It does not end on SIGTERM: the pod stays for its whole grace period. */
+    /** The container ignores SIGTERM, so the pod remains for its whole grace period. */
     public ImageBehaviour ignoresTermination() {
         return endsIn(Duration.ofDays(365));
     }
 
-    /** It ends so long after SIGTERM. */
+    /** Sets the time to exit after SIGTERM. */
     public ImageBehaviour endsIn(Duration newTermination) {
         return new ImageBehaviour(
                 pull, startUp, newTermination, pullable, secret, becomesReady, crashAfter, initFails, complains);

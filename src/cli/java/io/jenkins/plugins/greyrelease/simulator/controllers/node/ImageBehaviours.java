@@ -9,8 +9,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Which image behaves how, and which volumes cannot be mounted. What was said last about an image holds; a pod that was
- * started before keeps to what it began with until its next container start.
+ * Configures the behaviour of images, and the volumes that cannot be mounted. The latest matching rule wins. A running
+ * container keeps its behaviour until its next start.
  */
 public final class ImageBehaviours {
     private record Rule(Pattern images, ImageBehaviour behaviour) {}
@@ -22,25 +22,25 @@ public final class ImageBehaviours {
     private final Set<String> brokenVolumes = new TreeSet<>();
     private ImageBehaviour usual = ImageBehaviour.NORMAL;
 
-    /** How all images behave that nothing else was said about. */
+    /** Sets the behaviour of images that no rule matches. */
     public void usual(ImageBehaviour behaviour) {
         usual = behaviour;
     }
 
     /**
-     * How these images behave.
+     * Sets the behaviour of the matching images.
      *
-     * @param pattern the image as the container has it; {@code *} stands for anything
+     * @param pattern an image reference as in the container spec, with {@code *} as a wildcard
      */
     public void set(String pattern, ImageBehaviour behaviour) {
         rules.add(0, new Rule(pattern(pattern), behaviour));
     }
 
     /**
-     * What containers of these images do in pods that run once; {@link ContainerWork#DONE} where nothing was said.
+     * Sets the behaviour of the matching images in run-once pods. The default is {@link ContainerWork#DONE}.
      *
-     * @param pattern as above
-     * @param work asked when the container starts
+     * @param pattern an image reference, with {@code *} as a wildcard
+     * @param work called when the container starts
      */
     public void work(String pattern, Function<Pod, ContainerWork> work) {
         works.add(0, new WorkRule(pattern(pattern), work));
@@ -55,7 +55,6 @@ public final class ImageBehaviours {
         brokenVolumes.add(name);
     }
 
-    /** How this image behaves. */
     public ImageBehaviour of(String image) {
         for (Rule each : rules) {
             if (each.images.matcher(image).matches()) {

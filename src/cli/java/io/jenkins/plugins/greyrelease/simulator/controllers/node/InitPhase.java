@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the init containers of a pod do, one after the other, before its containers may start. Sidecars, which restart
- * always, go on running beside them.
+ * Simulates a pod's init containers, which run in sequence before its main containers start. Sidecars (restartPolicy
+ * Always) keep running afterwards.
  */
 final class InitPhase {
     private static final Duration EACH = Duration.ofSeconds(1);
@@ -20,11 +20,11 @@ final class InitPhase {
     private static final One TO_COME = new One(State.WAITING, "PodInitializing", null, null, 0);
 
     /**
-     * How far they came.
+     * The progress of the init containers.
      *
-     * @param containers one for each init container, in the pod's order
-     * @param done whether the others may start
-     * @param until how long until it goes on, or it is tried again
+     * @param containers the state of each init container, in the pod's order
+     * @param done whether the main containers may start
+     * @param until the delay until the next step or retry
      */
     record Progress(List<One> containers, boolean done, Duration until) {
         Progress {
@@ -34,7 +34,7 @@ final class InitPhase {
 
     private InitPhase() {}
 
-    /** Before the first of them. */
+    /** The states before the first init container has started. */
     static List<One> ahead(Pod pod) {
         return pod.getSpec().getInitContainers().stream().map(each -> TO_COME).toList();
     }

@@ -34,8 +34,8 @@ public final class Kubelet {
     }
 
     /**
-     * The node is gone: its pods stop, and nobody says so until the cluster misses its heartbeat (40 s), marks the pods
-     * not ready, and gives them up (5 min).
+     * Takes a node down. Its pods stop, but their status is unchanged until the cluster misses the node's heartbeat (40
+     * s) and marks them not ready. They are evicted after 5 min.
      */
     public void nodeDown(String node) {
         if (down.putIfAbsent(node, host.time().elapsed()) == null) {
@@ -44,7 +44,10 @@ public final class Kubelet {
         }
     }
 
-    /** The node is back: what is still bound to it starts again, what was deleted meanwhile goes. */
+    /**
+     * Brings a node back. Pods that are still bound to it restart, and pods that were deleted in the meantime are
+     * removed.
+     */
     public void nodeBack(String node) {
         if (down.remove(node) != null) {
             reportStart(node);
@@ -59,12 +62,12 @@ public final class Kubelet {
         }
     }
 
-    /** Sets how many requests each pod gets, relative to the usual number. Error lines in logs follow it. */
+    /** Sets each pod's request load, relative to the normal load. The rate of logged errors is proportional to it. */
     public void loads(ToDoubleFunction<Pod> loads) {
         host.loads(loads);
     }
 
-    /** The log of a container. */
+    /** Follows the log of a container. */
     public Watch follow(LogSource source, LogListener listener) {
         return lives.values().stream()
                 .filter(each -> each.pod().getMetadata().getNamespace().equals(source.namespace())
@@ -80,12 +83,12 @@ public final class Kubelet {
                 .follow(source.since(), listener);
     }
 
-    /** Whether the node gives no sign of life. */
+    /** Whether the node has stopped sending heartbeats. */
     public boolean isDown(String node) {
         return down.containsKey(node);
     }
 
-    /** Since when the node has been down, in time since the epoch of the simulation. */
+    /** The elapsed simulation time at which the node went down. */
     Duration silentSince(String node) {
         return down.get(node);
     }
@@ -94,12 +97,12 @@ public final class Kubelet {
         return List.copyOf(down.keySet());
     }
 
-    /** Hears of every node that goes down or comes back. */
+    /** Registers a listener that is called when a node goes down or comes back. */
     void onHeartbeatChange(Consumer<String> listener) {
         listeners.add(listener);
     }
 
-    /** The first report after a start has another boot id, also where nobody has missed the node. */
+    /** After a restart the node reports a new boot ID, even if its outage was too short to be detected. */
     private void reportStart(String name) {
         host.api().find(Kind.NODE, null, name).map(NodeStatuses::started).ifPresent(node -> {
             boolean marked = node.getStatus().getConditions().stream()

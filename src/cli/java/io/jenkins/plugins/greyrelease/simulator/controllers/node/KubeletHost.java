@@ -17,7 +17,9 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 
-/** What the lives of all pods of a cluster share: clock, images on the nodes, addresses. */
+/**
+ * The state that all pod lifecycles in a cluster share: the clock, the images cached on nodes, and pod IP allocation.
+ */
 final class KubeletHost {
     private static final int JITTER_MILLIS = 400;
 
@@ -25,7 +27,7 @@ final class KubeletHost {
     private final Scheduler time;
     private final RandomGenerator random;
     private final ImageBehaviours images;
-    /** When each node has (or will have) an image. */
+    /** The time at which each image is, or will be, available on each node. */
     private final Map<String, Duration> onNode = new TreeMap<>();
 
     private int addresses;
@@ -59,14 +61,14 @@ final class KubeletHost {
         return loads.applyAsDouble(pod);
     }
 
-    /** Now, to the second, as the API writes times. */
+    /** The current time as an API timestamp, with second precision. */
     String now() {
         return ApiTimes.text(time.now());
     }
 
     /**
-     * Why the registry does not hand the image out; empty: it does, or nobody needs to ask. As the kubelet does, a
-     * secret that is not there is passed over, and what comes of that is the registry's affair.
+     * The error from pulling the image, or empty if the pull succeeds or is not needed. Like the real kubelet, this
+     * skips a missing pull secret and leaves the outcome to the registry.
      */
     Optional<String> refusal(Pod pod, Container container, ImageBehaviour behaviour) {
         Duration there = onNode.get(PodQueries.node(pod) + " " + container.getImage());
@@ -90,7 +92,10 @@ final class KubeletHost {
                 && api.find(Kind.SECRET, pod.getMetadata().getNamespace(), name).isPresent();
     }
 
-    /** What a kubelet says of the first of these that the pod's namespace does not have; empty if it has them all. */
+    /**
+     * The kubelet's error message for the first dependency that is missing from the pod's namespace, or empty if all
+     * exist.
+     */
     Optional<String> unmet(Pod pod, List<PodNeeds.Need> needs) {
         String namespace = pod.getMetadata().getNamespace();
         return needs.stream()
@@ -100,13 +105,13 @@ final class KubeletHost {
                 .findFirst();
     }
 
-    /** How long until the node has the image; two pods on a node wait for the same pull. */
+    /** The time until the node has the image. Pods on the same node share one pull. */
     Duration pulled(String node, Container container, ImageBehaviour behaviour) {
         Duration now = time.elapsed();
         String key = node + " " + container.getImage();
         Duration there = onNode.get(key);
         if (there == null || "Always".equals(container.getImagePullPolicy()) && there.compareTo(now) <= 0) {
-            // a pull of what is there already only asks the registry for the digest
+            // Pulling a cached image only fetches its digest from the registry.
             Duration pull = there == null ? behaviour.pull() : Duration.ofMillis(200);
             there = now.plus(pull);
             onNode.put(key, there);
@@ -115,12 +120,12 @@ final class KubeletHost {
         return left.isNegative() ? Duration.ZERO : left;
     }
 
-    /** Up to 0.4 s: no two pods start alike. */
+    /** A random delay of up to 0.4 s, so that pods do not start in lockstep. */
     Duration jitter() {
         return Duration.ofMillis(random.nextInt(JITTER_MILLIS));
     }
 
-    /** A fresh address of a pod. */
+    /** Allocates a new pod IP. */
     String address() {
         addresses++;
         return "10." + (addresses >> 16 & 255) + "." + (addresses >> 8 & 255) + "." + (addresses & 255);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An amount of what a node has: CPU in thousandths of a core, memory in bytes.
+ * An amount of node resources: CPU in millicores and memory in bytes.
  *
  * @param milliCpu 0 or more
  * @param memory 0 or more
@@ -18,8 +18,8 @@ record NodeCapacity(long milliCpu, long memory) {
     static final NodeCapacity NONE = new NodeCapacity(0, 0);
 
     /**
-     * What a pod asks for: the sum of its containers, or its largest init container where that is more; plus overhead.
-     * Side-cars (init containers that restart always) count like containers.
+     * A pod's effective requests: the sum of its containers, or its largest init container if that is more, plus
+     * overhead. Sidecars (init containers with restartPolicy Always) count as containers.
      */
     static NodeCapacity of(Pod pod) {
         NodeCapacity sum = sum(pod.getSpec().getContainers(), false);

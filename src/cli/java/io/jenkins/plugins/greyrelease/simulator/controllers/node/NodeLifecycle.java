@@ -16,11 +16,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Notices nodes that fall silent: after 40 s the node is marked and tainted and its pods are not ready, after another
- * 300 s (or what a pod tolerates) the pods are deleted; they go when the node is back.
+ * Detects unreachable nodes. After 40 s the node is marked Unknown and tainted, and its pods are marked not ready.
+ * After another 300 s, or a pod's own toleration, the pods are deleted. They stay in Terminating until the node is
+ * back.
  *
- * <p>Source: {@code nodelifecycle} and {@code tainteviction} of Kubernetes 1.34, with the default times. Left out:
- * zones in which most nodes are silent, where the real one evicts more slowly.
+ * <p>Source: {@code nodelifecycle} and {@code tainteviction} of Kubernetes 1.34, with the default times. Not simulated:
+ * the slower eviction in zones where most nodes are unreachable.
  */
 public final class NodeLifecycle extends Controller {
     static final String WHO = "node-controller";
@@ -36,7 +37,7 @@ public final class NodeLifecycle extends Controller {
         kubelet.onHeartbeatChange(this::heartbeat);
     }
 
-    /** A new process learns of silent nodes from their old heartbeats. */
+    /** After a restart, the controller detects unreachable nodes from their stale heartbeats. */
     @Override
     public void forget() {
         queue.clear();
@@ -147,7 +148,7 @@ public final class NodeLifecycle extends Controller {
         }
     }
 
-    /** @param tainted for how long the node has been marked */
+    /** @param tainted how long the node has been tainted */
     private void evict(String node, Duration tainted) {
         for (Pod each : podsOn(node)) {
             Duration tolerated = tolerated(each);
@@ -163,7 +164,7 @@ public final class NodeLifecycle extends Controller {
         }
     }
 
-    /** For how long a pod may stay on a silent node; null for ever. Admission gives 300 s to pods that do not say. */
+    /** How long a pod may stay on an unreachable node, or null for no limit. Admission defaults this to 300 s. */
     private static Duration tolerated(Pod pod) {
         Toleration own = NodeRules.toleration(pod, UNREACHABLE, "", "NoExecute");
         if (own == null) {

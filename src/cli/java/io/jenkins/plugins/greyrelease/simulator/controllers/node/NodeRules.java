@@ -10,12 +10,12 @@ import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
 import java.util.Map;
 
-/** Whether a pod may be on a node, whatever else is there: selector, affinity, taints, cordon. */
+/** The scheduling rules that do not depend on other pods: node selector, node affinity, taints and cordoning. */
 final class NodeRules {
 
     private NodeRules() {}
 
-    /** Why not, in the scheduler's words, or null. */
+    /** The scheduler's message for why the pod cannot run on the node, or null if it can. */
     static String refusal(Pod pod, Node node) {
         if (Boolean.TRUE.equals(node.getSpec().getUnschedulable())
                 && !tolerates(pod, "node.kubernetes.io/unschedulable", "", "NoSchedule")) {
@@ -36,12 +36,12 @@ final class NodeRules {
         return null;
     }
 
-    /** Whether a toleration of the pod matches such a taint. */
+    /** Whether the pod tolerates the given taint. */
     static boolean tolerates(Pod pod, String key, String value, String effect) {
         return toleration(pod, key, value, effect) != null;
     }
 
-    /** The toleration of the pod for such a taint, or null. */
+    /** The pod's toleration for the given taint, or null. */
     static Toleration toleration(Pod pod, String key, String value, String effect) {
         List<Toleration> tolerations = pod.getSpec().getTolerations();
         for (Toleration each : tolerations == null ? List.<Toleration>of() : tolerations) {
@@ -59,7 +59,7 @@ final class NodeRules {
         return null;
     }
 
-    /** Whether selector and required affinity of the pod mean the node. */
+    /** Whether the node matches the pod's node selector and required node affinity. */
     static boolean selects(Pod pod, Node node) {
         Map<String, String> labels = node.getMetadata().getLabels() == null
                 ? Map.of()

@@ -12,13 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A node as the scheduler sees it: what it has, and the pods that it was given. */
+/** The scheduler's view of a node: its allocatable resources and its assigned pods. */
 final class NodeState {
     private static final long USUAL_PODS = 110;
 
     private final Map<String, Pod> pods = new TreeMap<>();
     private final Map<String, Pod> avoiding = new TreeMap<>();
-    /** Only looked up in: for each pod that is placed, on every node. */
+    /**
+     * Pod counts by owner UID. A hash map, because it is read on every node for each pod that is scheduled, and never
+     * iterated.
+     */
     private final Map<String, Integer> perOwner = new HashMap<>();
 
     private Node node;
@@ -26,7 +29,7 @@ final class NodeState {
     private long mostPods;
     private NodeCapacity used = NodeCapacity.NONE;
 
-    /** The node itself; null as long as only pods on it are known. */
+    /** The Node object, or null while only its pods have been observed. */
     Node node() {
         return node;
     }
@@ -35,7 +38,7 @@ final class NodeState {
         return node.getMetadata().getName();
     }
 
-    /** The label of the node, or null. */
+    /** The value of a node label, or null. */
     String label(String key) {
         Map<String, String> labels = node.getMetadata().getLabels();
         return labels == null ? null : labels.get(key);
@@ -55,7 +58,7 @@ final class NodeState {
         String key = ControllerCache.key(pod);
         Pod before = pods.get(key);
         if (before != null && before.getSpec() == pod.getSpec() && owner(before).equals(owner(pod))) {
-            // as after a change of its status: it takes the room that it took
+            // The spec is unchanged, as after a status update, so the resource usage is too.
             pods.put(key, pod);
             avoiding.replace(key, pod);
             return;
@@ -82,12 +85,12 @@ final class NodeState {
         return pods.values();
     }
 
-    /** Those with anti-affinity. */
+    /** The pods with required anti-affinity. */
     Collection<Pod> avoiding() {
         return avoiding.values();
     }
 
-    /** How many pods of the same ReplicaSet are here; 0 for a pod that nobody owns. */
+    /** The number of pods on this node from the same ReplicaSet, or 0 for a pod without a controller. */
     int siblings(Pod pod) {
         String owner = owner(pod);
         return owner.isEmpty() ? 0 : perOwner.getOrDefault(owner, 0);

@@ -5,14 +5,12 @@ import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/** What a kubelet reports of its node. */
+/** Builds the node status that a kubelet reports. */
 final class NodeStatuses {
 
     private NodeStatuses() {}
 
-    /**
-     * The node after its machine has started once more: with the next boot id, which depends on nothing but the last.
-     */
+    /** Returns the node after a reboot, with a new boot ID that is derived only from the previous one. */
     static Node started(Node node) {
         String last = node.getStatus() == null || node.getStatus().getNodeInfo() == null
                 ? node.getMetadata().getName()
@@ -28,7 +26,7 @@ final class NodeStatuses {
                 .build();
     }
 
-    /** The node with this Ready condition. */
+    /** Returns the node with the given Ready condition. */
     static Node ready(Node node, String status, String reason, String message, String now) {
         return node.edit()
                 .editOrNewStatus()

@@ -9,26 +9,27 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * Where a pod goes: the best of the nodes that may have it. Nodes are scored by how much of them is free after it
- * (least allocated) and by how few pods of the same ReplicaSet are there; ties are drawn.
+ * Chooses the best feasible node for a pod. Nodes score higher if they have more free resources after placement (least
+ * allocated) and fewer pods of the same ReplicaSet. Ties are broken randomly.
  *
- * <p>Source: the default profile of kube-scheduler 1.34 ({@code NodeResourcesFit}, {@code TaintToleration}, {@code
- * NodeAffinity}, {@code InterPodAffinity} where required, {@code PodTopologySpread}); its other scores are left out.
+ * <p>Source: the default profile of kube-scheduler 1.34 ({@code NodeResourcesFit}, {@code TaintToleration},
+ * {@code NodeAffinity}, required {@code InterPodAffinity}, {@code PodTopologySpread}). Its other scores are not
+ * simulated.
  */
 final class Placement {
 
-    /** A node's name, or why there is none. */
+    /** The chosen node, or the reason why the pod is unschedulable. */
     sealed interface Result {
-        /** The pod goes there. */
+        /** The pod is placed on this node. */
         record On(String node) implements Result {}
 
-        /** No node may have it; the message counts the reasons. */
+        /** No node is feasible. The message gives the number of nodes for each reason. */
         record Nowhere(String message) implements Result {}
     }
 
     private Placement() {}
 
-    /** @param nodes all nodes that are known */
+    /** @param nodes all known nodes */
     static Result of(Pod pod, Collection<NodeState> nodes, RandomGenerator ties) {
         NodeCapacity wanted = NodeCapacity.of(pod);
         PodAffinity neighbours = new PodAffinity(pod, nodes);
@@ -76,8 +77,8 @@ final class Placement {
     }
 
     /**
-     * The mean of the free shares of CPU and memory in hundredths, the pod counted in. Example: 16 cores and 64 GiB
-     * with 4 cores and 32 GiB free after it: (25 + 50) / 2 = 37.
+     * The mean percentage of free CPU and memory after placing the pod. Example: with 4 of 16 cores and 32 of 64 GiB
+     * free, the result is (25 + 50) / 2 = 37.
      */
     static long freeAfter(NodeCapacity wanted, NodeState node) {
         NodeCapacity free = node.free().minus(wanted);

@@ -8,11 +8,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 
-/** Whether a pod may be beside others: required affinity, anti-affinity and topology spread. */
+/** The scheduling rules that depend on other pods: required affinity, anti-affinity and topology spread. */
 final class PodAffinity {
     private static final int SIBLING = 20;
 
-    /** A pod on this node does not want ours in the same domain. */
+    /** A node with a pod whose anti-affinity excludes the incoming pod from that topology domain. */
     private record Avoided(NodeState by, String topologyKey) {}
 
     private final Pod pod;
@@ -28,7 +28,7 @@ final class PodAffinity {
         this.spread = new TopologySpread(pod, nodes);
     }
 
-    /** Why not on this node, in the scheduler's words, or null. */
+    /** The scheduler's message for why the pod cannot run on the node, or null if it can. */
     String refusal(NodeState node) {
         for (PodAffinityTerm each : antiAffinity(pod)) {
             if (has(node, each, pod)) {
@@ -47,7 +47,7 @@ final class PodAffinity {
     }
 
     /**
-     * What a node loses for the pods that are near. Without constraints of its own a pod keeps away from those of its
+     * The node's score penalty for nearby pods. A pod without spread constraints is spread away from the pods of its
      * ReplicaSet.
      */
     int loss(NodeState node) {
@@ -63,7 +63,7 @@ final class PodAffinity {
         return false;
     }
 
-    /** Where pods are that do not want this one near. */
+    /** Finds the nodes with pods whose anti-affinity matches the given pod. */
     private static List<Avoided> avoided(Pod pod, Collection<NodeState> nodes) {
         List<Avoided> result = new ArrayList<>();
         for (NodeState other : nodes) {
@@ -91,7 +91,7 @@ final class PodAffinity {
         return false;
     }
 
-    /** The first pod of a group that wants to be together may go anywhere. */
+    /** The first pod of a group with affinity to itself may be placed anywhere. */
     private boolean isFirst(PodAffinityTerm term) {
         boolean any = nodes.stream().flatMap(n -> n.pods().stream()).anyMatch(each -> matches(term, pod, each));
         return !any && matches(term, pod, pod);

@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The life of one pod on its node: volumes, image, start, readiness, crashes, end. */
+/** The lifecycle of one pod on its node: volume mounts, image pull, start, readiness, crashes and termination. */
 final class PodLife {
     private static final Duration FIRST_LOOK = Duration.ofMillis(50);
     private static final Duration PULL_FAILS = Duration.ofSeconds(1);
     private static final Duration CONFIGURE_AGAIN = Duration.ofSeconds(10);
-    /** Seconds between two error lines of a pod with the usual load. */
+    /** The seconds between two logged errors of a pod under normal load. */
     private static final int ERROR_INTERVAL = 5;
-    /** The exit code of a process that SIGTERM has ended. */
+    /** The exit code of a process that was terminated by SIGTERM. */
     private static final int TERMINATED = 143;
 
     private static final long CRASHES_FORGOTTEN_SECONDS = 600;
@@ -37,11 +37,11 @@ final class PodLife {
     private Pod pod;
     private String ip;
     private String startedAt;
-    /** Goes up when everything that was planned no longer holds. */
+    /** Incremented to cancel all scheduled steps. */
     private int plan;
 
     private boolean ending;
-    /** Whether it was ended because its time was over. */
+    /** Whether the pod was terminated because its active deadline expired. */
     private boolean expired;
 
     PodLife(KubeletHost host, Pod pod) {
@@ -55,9 +55,9 @@ final class PodLife {
     }
 
     /**
-     * What a container of this name has written.
+     * The log of the named container.
      *
-     * @return empty if it has not begun
+     * @return empty if the container has not started
      */
     Optional<ContainerLog> log(String container) {
         for (int i = 0; i < containers.size(); i++) {
@@ -68,13 +68,13 @@ final class PodLife {
         return Optional.empty();
     }
 
-    /** The pod is no more. */
+    /** Called when the pod has been deleted. */
     void gone() {
         freeze();
         logs.forEach(ContainerLog::end);
     }
 
-    /** The pod as it was last seen. */
+    /** The last observed version of the pod. */
     Pod pod() {
         return pod;
     }
@@ -91,7 +91,7 @@ final class PodLife {
         }
     }
 
-    /** Takes the pod up, for the first time or after its node came back. */
+    /** Starts the pod, for the first time or after its node came back. */
     void begin() {
         plan++;
         later(FIRST_LOOK, () -> {
@@ -102,7 +102,7 @@ final class PodLife {
         });
     }
 
-    /** The deadline counts from when the kubelet took the pod up. */
+    /** The deadline is measured from the pod's startTime. */
     private void endAtDeadline() {
         Long deadline = pod.getSpec().getActiveDeadlineSeconds();
         if (deadline == null || startedAt == null || PodQueries.isOver(pod)) {
@@ -118,7 +118,7 @@ final class PodLife {
         });
     }
 
-    /** The pod stays, with its logs, until somebody deletes it. */
+    /** Fails the pod. It remains, with its logs, until it is deleted. */
     private void expire() {
         expired = true;
         for (int i = 0; i < containers.size(); i++) {
@@ -131,7 +131,7 @@ final class PodLife {
         report();
     }
 
-    /** A volume whose ConfigMap or Secret is not there is tried again: it may come. */
+    /** Retries a volume whose ConfigMap or Secret is missing, because it may still be created. */
     private void mount(int attempt) {
         boolean broken = pod.getSpec().getVolumes().stream()
                 .anyMatch(each -> host.images().isBroken(each.getName()));
@@ -157,7 +157,7 @@ final class PodLife {
         }
     }
 
-    /** Its node is gone: nothing goes on, nothing is reported. */
+    /** Called when the node goes down. Stops all activity without reporting a status. */
     void freeze() {
         plan++;
         for (int i = 0; i < containers.size(); i++) {
@@ -168,7 +168,7 @@ final class PodLife {
         }
     }
 
-    /** SIGTERM, then gone. */
+    /** Sends SIGTERM and removes the pod once it has exited. */
     void end() {
         if (ending) {
             return;
@@ -178,7 +178,7 @@ final class PodLife {
         later(PodTimes.untilGone(pod, termination()), this::remove);
     }
 
-    /** How long its slowest container takes to end. */
+    /** The time that the slowest container takes to exit. */
     private Duration termination() {
         Duration longest = Duration.ZERO;
         for (int i = 0; i < containers.size(); i++) {
@@ -190,7 +190,7 @@ final class PodLife {
         return longest;
     }
 
-    /** What was planned for its end is to be planned anew: the node was away. */
+    /** Reschedules the termination, which was cancelled when the node went down. */
     void endAgain() {
         ending = false;
         end();
@@ -227,7 +227,7 @@ final class PodLife {
         later(pulled.plus(initialising).plus(host.jitter()), () -> start(i));
     }
 
-    /** As the kubelet words it: the back-off repeats why the last pull failed. */
+    /** Reports a pull failure in the kubelet's wording, in which the back-off message repeats the last error. */
     private void refused(int i, String image, String why) {
         String what = "Failed to pull image \"" + image + "\": " + why;
         String backOff = "Back-off pulling image \"" + image + "\": ErrImagePull: " + what;
@@ -326,7 +326,7 @@ final class PodLife {
         });
     }
 
-    /** Writes the status, if the pod is still there and it says something new. */
+    /** Writes the status if the pod still exists and the status has changed. */
     private void report() {
         Pod live = host.api()
                 .find(

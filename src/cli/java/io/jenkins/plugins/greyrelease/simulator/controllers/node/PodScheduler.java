@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * Gives pods to nodes. A pod that finds no room waits until something makes room: a pod goes, a node comes or changes.
- * Pods are never pushed out for others (no preemption).
+ * Assigns pods to nodes. An unschedulable pod is retried when a pod is removed or a node is added or changed.
+ * Preemption is not simulated.
  */
 public final class PodScheduler {
     static final String WHO = "kube-scheduler";
@@ -60,7 +60,7 @@ public final class PodScheduler {
         }
     }
 
-    /** Whether pods might fit now that did not before; heartbeats do not count. */
+    /** Whether a node update could make more pods schedulable. Heartbeats cannot. */
     private static boolean differs(Node before, Node after) {
         return !Objects.equals(before.getSpec(), after.getSpec())
                 || !Objects.equals(
@@ -157,7 +157,7 @@ public final class PodScheduler {
         }
         Pod bound = api.bind(
                 WHO, live.getMetadata().getNamespace(), live.getMetadata().getName(), node);
-        // the room is taken now, not only when the cache has seen it
+        // Reserve the resources immediately, without waiting for the cache to observe the binding.
         pending.remove(key);
         state(node).add(bound);
         if (PodQueries.condition(bound, "PodScheduled") != null) {

@@ -14,17 +14,17 @@ import io.jenkins.plugins.greyrelease.simulator.controllers.PodQueries;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The status that a kubelet reports for a pod. */
+/** Builds the status that a kubelet reports for a pod. */
 final class PodStatuses {
 
     /**
-     * What is to be said.
+     * The state to report.
      *
-     * @param inits one for each init container of the pod, in its order
-     * @param containers one for each container of the pod, in its order
-     * @param ip the pod's address, or null before it has one
-     * @param startedAt when the kubelet took it up
-     * @param expired whether the kubelet has ended it, because its {@code activeDeadlineSeconds} were over
+     * @param inits the state of each init container, in the pod's order
+     * @param containers the state of each container, in the pod's order
+     * @param ip the pod IP, or null before one is assigned
+     * @param startedAt the time at which the kubelet started the pod
+     * @param expired whether the kubelet terminated the pod because its {@code activeDeadlineSeconds} expired
      */
     record Facts(List<One> inits, List<One> containers, String ip, String startedAt, boolean expired) {
         Facts {
@@ -34,20 +34,19 @@ final class PodStatuses {
     }
 
     /**
-     * One container.
+     * The state of one container.
      *
-     * @param state what it is doing
-     * @param reason of waiting, such as {@code ErrImagePull}
-     * @param message in words
-     * @param since when it began to run, crashed or ended
-     * @param exitCode of one that has ended for good
+     * @param reason the reason for the state, such as {@code ErrImagePull}
+     * @param message the human-readable details
+     * @param since the time at which the container started, crashed or exited
+     * @param exitCode the exit code of a container that will not be restarted
      */
     record One(State state, String reason, String message, String since, int restarts, int exitCode) {
         One(State state, String reason, String message, String since, int restarts) {
             this(state, reason, message, since, restarts, 0);
         }
 
-        /** Whether the containers after this init container need not wait for it. */
+        /** Whether this init container no longer blocks the containers after it. */
         private boolean isPast() {
             return succeeded() || state == State.READY;
         }
@@ -57,20 +56,20 @@ final class PodStatuses {
         }
     }
 
-    /** What a container is doing. */
+    /** The lifecycle state of a container. */
     enum State {
         WAITING,
         RUNNING,
         READY,
-        /** Has ended with an error and waits for its next start. */
+        /** Failed and waiting to be restarted. */
         CRASHED,
-        /** Has ended and is not started again. */
+        /** Exited and will not be restarted. */
         ENDED
     }
 
     private PodStatuses() {}
 
-    /** The status of {@code pod}; times of transition of conditions that stay are kept. */
+    /** Builds the status of {@code pod}. Unchanged conditions keep their transition times. */
     static PodStatus of(Pod pod, Facts facts, String now) {
         boolean containersReady = facts.containers.stream().allMatch(each -> each.state == State.READY);
         boolean initialized = facts.inits.stream().allMatch(One::isPast);

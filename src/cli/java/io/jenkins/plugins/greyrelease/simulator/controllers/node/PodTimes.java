@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** When things happen in the life of a pod, computed from its probes: a simulated kubelet does not probe, it knows. */
+/** Calculates the timing of a pod's lifecycle from its probe settings. The simulated kubelet runs no actual probes. */
 final class PodTimes {
     private static final Duration FIRST_BACK_OFF = Duration.ofSeconds(10);
     private static final Duration LAST_BACK_OFF = Duration.ofMinutes(5);
@@ -24,10 +24,10 @@ final class PodTimes {
     private PodTimes() {}
 
     /**
-     * From the start of a container until it counts as ready, if its process can answer after {@code up}: the first
-     * probe at or after that moment, and as many more as the probe demands; the readiness probe begins after the
-     * startup probe. Example: initialDelay 5, period 10, the process up after 12 s: probes at 5, 15, so ready after 15
-     * s.
+     * The time from a container's start until it is ready, if its process responds after {@code up}. This is the first
+     * probe at or after that time, plus any further probes that successThreshold requires. The readiness probe starts
+     * after the startup probe. Example: with initialDelay 5, period 10 and a process that is up after 12 s, probes run
+     * at 5 and 15 s, so the container is ready after 15 s.
      */
     static Duration untilReady(Container container, Duration up) {
         Duration started = answered(container.getStartupProbe(), up, Duration.ZERO);
@@ -39,7 +39,7 @@ final class PodTimes {
             return begins;
         }
         long period = Math.max(1, Objects.requireNonNullElse(probe.getPeriodSeconds(), 10)) * 1000L;
-        // probes count from the start of the container; those before the startup probe succeeded are not made
+        // Probe times are measured from the container's start. Those before the startup probe succeeds are skipped.
         long at = Objects.requireNonNullElse(probe.getInitialDelaySeconds(), 0) * 1000L;
         long earliest = Math.max(up.toMillis(), begins.toMillis());
         if (earliest > at) {
@@ -50,8 +50,8 @@ final class PodTimes {
     }
 
     /**
-     * How long a container stays down after its {@code crashes}-th crash: the first time not at all, then 10 s, doubled
-     * each time, at most 5 min. Example: after the 4th crash 40 s.
+     * The restart delay after the given number of crashes: none after the first, then 10 s, doubling up to 5 min.
+     * Example: 40 s after the 4th crash.
      */
     static Duration backOff(int crashes) {
         if (crashes <= 1) {
@@ -61,13 +61,16 @@ final class PodTimes {
         return wait.compareTo(LAST_BACK_OFF) > 0 ? LAST_BACK_OFF : wait;
     }
 
-    /** Until a volume that could not be mounted is tried again: half a second, doubled each time, at most 2 min 2 s. */
+    /** The delay before a failed mount is retried: 0.5 s, doubling up to 2 min 2 s. */
     static Duration mountAgain(int attempt) {
         Duration wait = FIRST_MOUNT.multipliedBy(1L << Math.min(attempt - 1, 10));
         return wait.compareTo(LAST_MOUNT) > 0 ? LAST_MOUNT : wait;
     }
 
-    /** From SIGTERM to the end: preStop's sleep and the process's own time, at most the grace period. */
+    /**
+     * The time that a pod takes to terminate: the preStop sleep plus the process's shutdown time, capped at the grace
+     * period.
+     */
     static Duration untilGone(Pod pod, Duration termination) {
         long sleep = 0;
         for (Container each : pod.getSpec().getContainers()) {
@@ -79,7 +82,7 @@ final class PodTimes {
         return wanted.compareTo(most) > 0 ? most : wanted;
     }
 
-    /** Seconds of a sleep, as an action of its own or as a command; other commands take no time. */
+    /** The seconds of a preStop sleep action or sleep command. Other commands take no time. */
     private static long sleep(LifecycleHandler preStop) {
         if (preStop == null) {
             return 0;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Conditions of a pod that others than the kubelet set, and the readiness gates that wait for them. The load balancers
- * of clouds are there: they set theirs as soon as the containers are ready.
+ * Simulates readiness gates and the pod conditions that components other than the kubelet set. Cloud load balancers are
+ * simulated: they set their conditions as soon as the containers are ready.
  */
 public final class ReadinessGates {
     private static final List<String> LOAD_BALANCERS = List.of(
@@ -27,7 +27,7 @@ public final class ReadinessGates {
         return LOAD_BALANCERS.stream().anyMatch(condition::startsWith);
     }
 
-    /** The conditions that the kubelet leaves as they are, and those of load balancers. */
+    /** The conditions that the kubelet does not own, including those of load balancers. */
     static List<PodCondition> conditions(Pod pod, boolean containersReady, String now) {
         List<PodCondition> conditions = new ArrayList<>();
         if (pod.getStatus() != null) {
@@ -53,7 +53,9 @@ public final class ReadinessGates {
         return conditions;
     }
 
-    /** What the kubelet says of the gates that keep the pod from being ready; empty if there are none. */
+    /**
+     * The kubelet's message about the gates that keep the pod from being ready, or an empty string if there are none.
+     */
     static String open(Pod pod, List<PodCondition> conditions) {
         List<String> open = new ArrayList<>();
         pod.getSpec().getReadinessGates().forEach(gate -> {

@@ -9,14 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Makes the nodes of a simulated cluster. */
+/** Creates the nodes of a simulated cluster. */
 public final class SimulatedNodes {
-    /** The label that says in which rack a node is. */
+    /** The label that holds a node's rack. */
     public static final String RACK = "topology.grey-release/rack";
 
     private static final String OS = "kubernetes.io/os";
     private static final String ARCH = "kubernetes.io/arch";
-    /** Kubelets still set the names from before 1.14, too. */
+    /** Kubelets still also set the label names from before Kubernetes 1.14. */
     private static final String OLD_OS = "beta.kubernetes.io/os";
 
     private static final String OLD_ARCH = "beta.kubernetes.io/arch";
@@ -27,13 +27,13 @@ public final class SimulatedNodes {
     private SimulatedNodes() {}
 
     /**
-     * Registers ready nodes {@code <cluster>-node-1} and so on (counting on where nodes are known), dealt out over the
-     * racks in turn. A rack is a zone ({@code topology.kubernetes.io/zone}), too.
+     * Registers ready nodes named {@code <cluster>-node-1} and so on, continuing after any existing nodes, and assigns
+     * them to racks round-robin. Each rack is also a zone ({@code topology.kubernetes.io/zone}).
      *
-     * @param nodes how many, 1 or more
-     * @param racks how many, 1 or more
-     * @param cpu of each node, such as {@code 16}
-     * @param memory of each node, such as {@code 64Gi}
+     * @param nodes the number of nodes, 1 or more
+     * @param racks the number of racks, 1 or more
+     * @param cpu the CPU per node, such as {@code 16}
+     * @param memory the memory per node, such as {@code 64Gi}
      */
     public static List<Node> create(SimulatedApi api, int nodes, int racks, String cpu, String memory) {
         List<Node> created = new ArrayList<>();
@@ -47,8 +47,8 @@ public final class SimulatedNodes {
     /**
      * Registers one ready node.
      *
-     * @param name no node has yet
-     * @param labels more of them
+     * @param name an unused node name
+     * @param labels additional labels
      */
     public static Node add(
             SimulatedApi api, String name, String rack, Map<String, String> labels, String cpu, String memory) {

@@ -10,23 +10,24 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * How evenly a pod and those like it are spread over racks or zones, as its {@code topologySpreadConstraints} want it.
+ * Evaluates a pod's {@code topologySpreadConstraints} over racks or zones.
  *
- * <p>Source: {@code PodTopologySpread} of kube-scheduler 1.36. Its scores are normalized for each constraint by itself.
+ * <p>Source: {@code PodTopologySpread} of kube-scheduler 1.36. Here, scores are normalized separately for each
+ * constraint.
  */
 final class TopologySpread {
     private static final String DO_NOT_SCHEDULE = "DoNotSchedule";
     private static final String REFUSED = "node(s) didn't match pod topology spread constraints";
 
-    /** What the scheduler gives at most for a good spread: twice what a free node gets. */
+    /** The maximum score for a good spread, which is twice the score of an empty node. */
     private static final int WEIGHT = 200;
 
     private final List<Spread> hard;
     private final List<Spread> soft;
 
-    /** @param counts matching pods by the value of the label; domains without one are there too */
+    /** @param counts the number of matching pods per topology domain, including domains with none */
     private record Spread(TopologySpreadConstraint constraint, Map<String, Integer> counts, int self) {
-        /** How many more matching pods the node's domain would have than the emptiest. */
+        /** How many more matching pods the domain would have than the emptiest domain. */
         int skew(String domain) {
             boolean enough = constraint.getMinDomains() == null || counts.size() >= constraint.getMinDomains();
             int least = enough
@@ -35,7 +36,10 @@ final class TopologySpread {
             return counts.getOrDefault(domain, 0) + self - least;
         }
 
-        /** What the node's domain loses of {@link #WEIGHT}. Example: 5 pods, 4 in the emptiest domain: 40 of 200. */
+        /**
+         * The domain's penalty, out of {@link #WEIGHT}. Example: 5 pods, against 4 in the emptiest domain, give 40 of
+         * 200.
+         */
         int loss(String domain) {
             int most =
                     counts.values().stream().mapToInt(Integer::intValue).max().orElse(0);
@@ -80,7 +84,7 @@ final class TopologySpread {
         return new Spread(constraint, counts, matches(pod, pod, constraint) ? 1 : 0);
     }
 
-    /** A cordoned node counts, unless the constraint says otherwise: its domain is there, and may be the emptiest. */
+    /** A cordoned node counts unless the constraint honours taints, so its domain may be the emptiest. */
     private static boolean counts(Pod pod, NodeState node, TopologySpreadConstraint constraint) {
         return ("Ignore".equals(constraint.getNodeAffinityPolicy()) || NodeRules.selects(pod, node.node()))
                 && (!"Honor".equals(constraint.getNodeTaintsPolicy()) || NodeRules.refusal(pod, node.node()) == null);
@@ -107,7 +111,7 @@ final class TopologySpread {
                         .allMatch(key -> own.get(key).equals(labels.get(key)));
     }
 
-    /** Why not on this node, in the scheduler's words, or null. */
+    /** The scheduler's message for why the pod cannot run on the node, or null if it can. */
     String refusal(NodeState node) {
         for (Spread each : hard) {
             String domain = node.label(each.constraint().getTopologyKey());
@@ -122,12 +126,14 @@ final class TopologySpread {
         return null;
     }
 
-    /** Whether the pod says itself how it wants to be spread. */
+    /** Whether the pod specifies any spread constraints. */
     boolean isSaid() {
         return !hard.isEmpty() || !soft.isEmpty();
     }
 
-    /** What a node loses since others are better by the constraints that are wishes; one without the label all. */
+    /**
+     * The node's penalty from the ScheduleAnyway constraints. A node without the topology label gets the full penalty.
+     */
     int loss(NodeState node) {
         int loss = 0;
         for (Spread each : soft) {

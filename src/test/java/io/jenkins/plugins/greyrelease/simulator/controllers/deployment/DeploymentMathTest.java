@@ -127,7 +127,7 @@ class DeploymentMathTest {
 
     @Test
     void theLargestTakesWhatRoundingLeaves() {
-        // upstream's own case: 10 wanted become 12, three sets of 5, 3 and 2
+        // An upstream test case: ReplicaSets of 5, 3 and 2 are scaled from 10 to 12.
         assertThat(sizes(deployment(12, 0, 1), sized("a-1", 5, 10), sized("b-2", 3, 10), sized("c-3", 2, 10)))
                 .containsExactly(Map.entry("a-1", 6), Map.entry("b-2", 4), Map.entry("c-3", 2));
     }

@@ -76,7 +76,7 @@ class RolloutTest {
 
     @Test
     void aClusterAtRestHasNoEvents() {
-        // the last timer is the check of the progress deadline, after ten minutes
+        // The last timer is the progress deadline check, after ten minutes.
         rig.advance(Duration.ofMinutes(15));
         long before = rig.time.executed();
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Requests are 100m, the target is 60 %. */
+/** In these tests each pod requests 100m of CPU, and the target is 60 %. */
 class HpaCalculatorTest {
     private static final Instant NOW = Instant.parse("2026-01-05T10:00:00Z");
     private final List<Pod> pods = new ArrayList<>();

@@ -220,7 +220,7 @@ class PlacementTest {
         assertThat(place(spread(overRacks("ScheduleAnyway"), "1"))).isEqualTo(new On("n2"));
     }
 
-    /** With DoNotSchedule the pods of a rack that is drained have nowhere to go. */
+    /** With DoNotSchedule, the pods of a drained rack become unschedulable. */
     @Test
     void aRackWhoseNodesAreCordonedIsStillTheEmptiest() {
         node("n1", "r1").add(pod("a", "1", "1Gi").build());
