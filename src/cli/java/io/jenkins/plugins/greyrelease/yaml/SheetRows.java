@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Rows of a table as people type them and as spreadsheets save them: with commas, semicolons or tabs, with fields in
- * quotes (RFC 4180), with any line ends, with empty columns and rows at the end. Rows that are empty and comments,
- * which begin with {@code #}, are left out.
+ * The rows of a CSV table, typed by hand or saved by a spreadsheet. Accepts commas, semicolons or tabs, quoted fields
+ * (RFC 4180), any line endings, and trailing empty columns and rows. Empty rows and comments, which start with
+ * {@code #}, are skipped.
  *
- * @param separator what stands between fields
+ * @param separator the detected field separator
  */
 public record SheetRows(char separator, List<Row> rows) {
     private static final char QUOTE = '"';
     private static final String COMMENT = "#";
-    /** Spreadsheets with semicolons or tabs may hold commas in numbers and texts, so that these come first. */
+    /** Tabs and semicolons take precedence, because files that use them may have commas in numbers and text. */
     private static final char[] SEPARATORS = {'\t', ';', ','};
 
     public SheetRows {
@@ -24,8 +24,8 @@ public record SheetRows(char separator, List<Row> rows) {
     /**
      * One row.
      *
-     * @param line where it begins, counted from 1
-     * @param fields without blanks around them and without empty ones at the end; at least one
+     * @param line the line on which the row starts, from 1
+     * @param fields the trimmed fields without trailing empty ones; at least one
      */
     public record Row(int line, List<String> fields) {
         public Row {
@@ -34,9 +34,9 @@ public record SheetRows(char separator, List<Row> rows) {
     }
 
     /**
-     * Reads a table.
+     * Parses a table.
      *
-     * @throws IllegalArgumentException if a quote is not closed; the message begins with the number of the line
+     * @throws IllegalArgumentException if a quote is not closed; the message starts with the line number
      */
     public static SheetRows of(String text) {
         char separator = SheetReader.declaredSeparator(text).orElseGet(() -> separator(text));

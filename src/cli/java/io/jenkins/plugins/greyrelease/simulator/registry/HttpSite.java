@@ -45,7 +45,7 @@ public record HttpSite(String name, String url, Function<HttpCall, HttpReply> ha
         }
     }
 
-    /** Read where it is to stay, if it is known how much comes. */
+    /** Reads the request body directly into its final array if the length is known. */
     private static byte[] body(HttpExchange exchange, String length) throws IOException {
         InputStream in = exchange.getRequestBody();
         if (length == null) {
@@ -56,7 +56,7 @@ public record HttpSite(String name, String url, Function<HttpCall, HttpReply> ha
         return read == body.length ? body : Arrays.copyOf(body, read);
     }
 
-    /** In pieces: the JDK's server copies each of them twice before it is sent. */
+    /** Writes in chunks, because the JDK's server copies each chunk twice before sending it. */
     private static void write(OutputStream out, byte[] body) throws IOException {
         for (int at = 0; at < body.length; at += PIECE) {
             out.write(body, at, Math.min(PIECE, body.length - at));

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 
 /**
- * Hands the answer to a request over as Java's client does: the headers first, then the body in pieces, as fast as the
- * link is and no faster than the receiver asks for them.
+ * Delivers a response as Java's HTTP client does: the headers first, then the body in chunks. Delivery is limited by
+ * the speed of the link and by the subscriber's demand.
  */
 public final class ReceivedBody<T> implements Flow.Subscription {
     private static final int PIECE = 1 << 18;
@@ -33,7 +33,7 @@ public final class ReceivedBody<T> implements Flow.Subscription {
     private boolean under;
     private boolean ended;
 
-    /** @param speed of the link */
+    /** @param speed the speed of the link */
     public ReceivedBody(HttpRequest request, HttpReply reply, Scheduler scheduler, Speed speed) {
         this.request = request;
         this.reply = reply;
@@ -42,7 +42,7 @@ public final class ReceivedBody<T> implements Flow.Subscription {
         this.body = request.method().equals("HEAD") ? new byte[0] : reply.body();
     }
 
-    /** Begins; the answer ends as the receiver of the body does. */
+    /** Starts the delivery. The future completes with the result of the body subscriber. */
     public void answer(BodyHandler<T> handler, CompletableFuture<HttpResponse<T>> answer) {
         InProcessResponse.give(
                 request,

@@ -4,23 +4,23 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Somebody who may log in, such as a robot account.
+ * A registry account, such as a robot account.
  *
  * @param name such as {@code robot$release}
- * @param secret its password
- * @param may {@link #PULL}, {@link #PUSH}, {@link #REPLICATE}, {@link #SCAN}
+ * @param secret the password
+ * @param may the permissions: {@link #PULL}, {@link #PUSH}, {@link #REPLICATE}, {@link #SCAN}
  */
 public record RegistryAccount(String name, String secret, Set<String> may) {
-    /** Reads images and what Harbor knows of them. */
+    /** Permission to read images and their Harbor metadata. */
     public static final String PULL = "pull";
 
-    /** Writes images. */
+    /** Permission to write images. */
     public static final String PUSH = "push";
 
-    /** Reads and runs replication. */
+    /** Permission to read replication policies and run them. */
     public static final String REPLICATE = "replicate";
 
-    /** Starts scans. */
+    /** Permission to start scans. */
     public static final String SCAN = "scan";
 
     public RegistryAccount {
@@ -32,12 +32,12 @@ public record RegistryAccount(String name, String secret, Set<String> may) {
         return "account " + name + ", which may " + new TreeSet<>(may);
     }
 
-    /** A robot that may do everything that syncing images needs. */
+    /** Creates a robot account with all permissions needed to sync images. */
     public static RegistryAccount robot(String name, String secret) {
         return new RegistryAccount(name, secret, Set.of(PULL, PUSH, REPLICATE, SCAN));
     }
 
-    /** A robot that may only read. */
+    /** Creates a read-only robot account. */
     public static RegistryAccount reader(String name, String secret) {
         return new RegistryAccount(name, secret, Set.of(PULL));
     }

@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Who may do what: accounts, and the token service as Harbor has it. A request without {@code Authorization} is sent to
- * the token service; one whose token is not good (any more), or does not reach far enough, is refused with a challenge
- * for Basic, as Harbor's is.
+ * Accounts, authorization and a token service modelled on Harbor's. A request without {@code Authorization} is referred
+ * to the token service. A request whose token is invalid, expired or lacks the scope is rejected with a Basic
+ * challenge, as in Harbor.
  *
- * <p>Not thread-safe: its registry sees to that.
+ * <p>Not thread-safe; guarded by the registry's lock.
  */
 final class RegistryAuth {
     private static final String SERVICE = "harbor-registry";
@@ -38,7 +38,7 @@ final class RegistryAuth {
         accounts.put(account.name(), account);
     }
 
-    /** Lets everybody do everything. */
+    /** Disables authorization. */
     void open() {
         open = true;
     }
@@ -47,7 +47,7 @@ final class RegistryAuth {
         tokens.clear();
     }
 
-    /** Why a request may not do this in a repository; empty: it may. */
+    /** Returns the error response if the request may not perform the action in the repository, or empty if it may. */
     Optional<HttpReply> refusal(HttpCall call, String repository, String action) {
         if (open || may(call, repository, action)) {
             return Optional.empty();
@@ -59,13 +59,16 @@ final class RegistryAuth {
                 "unauthorized to access repository: " + repository + ", action: " + action));
     }
 
-    /** Why a request may not even begin; empty: whoever sent it is known. */
+    /** Returns the error response if the request is not authenticated, or empty if it is. */
     Optional<HttpReply> refusal(HttpCall call) {
         boolean known = basic(call).isPresent() || bearer(call).isPresent();
         return open || known ? Optional.empty() : Optional.of(refused(call, "", "unauthorized"));
     }
 
-    /** Why a request may not do this in Harbor's own API, which knows no tokens; empty: it may. */
+    /**
+     * Returns the error response if the request may not perform the action in Harbor's REST API, or empty if it may.
+     * That API does not accept tokens.
+     */
     Optional<HttpReply> apiRefusal(HttpCall call, String action) {
         if (open) {
             return Optional.empty();
@@ -114,7 +117,7 @@ final class RegistryAuth {
                 .strip());
     }
 
-    /** {@code GET /service/token}: a token for as much of the asked scopes as the account may do. */
+    /** {@code GET /service/token}: issues a token for those requested scopes that the account has permission for. */
     HttpReply token(HttpCall call) {
         Optional<RegistryAccount> account = basic(call);
         if (account.isEmpty() && call.header("Authorization").isPresent()) {

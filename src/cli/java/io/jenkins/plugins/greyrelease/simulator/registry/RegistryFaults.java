@@ -10,28 +10,28 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What goes wrong at one stand-in; nothing at first.
+ * The faults injected into one fake registry. Initially there are none.
  *
- * <p>Threads: set it before requests come, or from the thread of the simulation.
+ * <p>Configure faults before the first request, or from the simulation thread.
  */
 public final class RegistryFaults {
-    /** How the next replications end; the last one goes on for ever. */
+    /** The outcome of a replication. */
     public enum Replicating {
-        /** Copies, and says so. */
+        /** Copies the images and reports success. */
         HONEST,
-        /** Copies, and says {@code Failed}. */
+        /** Copies the images but reports {@code Failed}. */
         SAYS_FAILED,
-        /** Copies nothing, and says {@code Succeed}. */
+        /** Copies nothing but reports {@code Succeed}. */
         SAYS_SUCCEED,
-        /** Copies nothing, and says {@code Failed}. */
+        /** Copies nothing and reports {@code Failed}. */
         FAILS,
-        /** Copies nothing, since another execution of the policy is under way. */
+        /** Copies nothing, because another execution of the policy is in progress. */
         SKIPPED,
-        /** Says {@code InProgress} for ever, and copies nothing. */
+        /** Copies nothing and stays {@code InProgress} forever. */
         STUCK,
-        /** Copies, and says {@code InProgress} for ever. */
+        /** Copies the images but stays {@code InProgress} forever. */
         STUCK_AFTER_COPYING,
-        /** The policy is deleted as soon as it was started, and its executions with it. */
+        /** The policy and its executions are deleted right after the replication starts. */
         POLICY_DELETED
     }
 
@@ -49,29 +49,29 @@ public final class RegistryFaults {
 
     RegistryFaults() {}
 
-    /** Whether it answers nobody: connections break. */
+    /** Sets whether the registry is unreachable, so that every connection fails. */
     public RegistryFaults down(boolean isDown) {
         down = isDown;
         return this;
     }
 
-    /** How long tokens are good for, 30 minutes if not said, whatever the token service promised. */
+    /** Sets the actual lifetime of tokens (default: 30 minutes), regardless of what the token service advertises. */
     public RegistryFaults tokenLife(Duration life) {
         tokenLife = life;
         return this;
     }
 
-    /** Whether blobs of other repositories are never mounted: each mount begins an upload instead. */
+    /** Sets whether cross-repository blob mounts are declined. Each mount request then starts an upload instead. */
     public RegistryFaults refuseMounts(boolean refused) {
         mountsRefused = refused;
         return this;
     }
 
     /**
-     * Breaks the connection in the middle of one piece of an upload; half of that piece has arrived.
+     * Breaks the connection after half of one upload chunk has arrived.
      *
-     * @param chunk which one from now on, from 0, over all uploads
-     * @param lost whether the server has forgotten the upload too
+     * @param chunk the zero-based index of the chunk, counted from this call over all uploads
+     * @param lost whether the server also discards the upload session
      */
     public RegistryFaults cutUpload(int chunk, boolean lost) {
         chunks = 0;
@@ -80,24 +80,24 @@ public final class RegistryFaults {
         return this;
     }
 
-    /** The most bytes that a project may hold. */
+    /** Sets the storage quota of a project. */
     public RegistryFaults quota(String project, long bytes) {
         quotas.put(project, bytes);
         return this;
     }
 
-    /** The most bytes of one request's body; a proxy in front answers 413 to more. */
+    /** Sets the maximum size of a request body. A simulated reverse proxy responds to larger requests with 413. */
     public RegistryFaults bodyLimit(long bytes) {
         bodyLimit = bytes;
         return this;
     }
 
     /**
-     * Refuses the next requests, whatever they are.
+     * Rejects the next requests, regardless of their content.
      *
-     * @param times how many
+     * @param times the number of requests to reject
      * @param status such as 429 or 503
-     * @param retryAfter what it asks for, in whole seconds; empty: nothing
+     * @param retryAfter the {@code Retry-After} header, in whole seconds; empty to omit the header
      */
     public RegistryFaults refuse(int times, int status, Optional<Duration> retryAfter) {
         HttpReply refusal = HttpReply.refusal(status, "UNAVAILABLE", "rehearsed refusal");
@@ -109,7 +109,7 @@ public final class RegistryFaults {
         return this;
     }
 
-    /** How the next replications end, one after the other; the last one goes on for ever. */
+    /** Sets the outcomes of the next replications, in order. The last outcome applies to all later replications. */
     public RegistryFaults replications(Replicating... next) {
         replications.addAll(List.of(next));
         return this;
@@ -122,7 +122,7 @@ public final class RegistryFaults {
         return lastReplication;
     }
 
-    /** What is answered instead of doing anything. */
+    /** Returns the injected error response for a request, or empty if the request should be handled normally. */
     Optional<HttpReply> instead(HttpCall call) {
         if (down) {
             return Optional.of(HttpReply.BROKEN);
@@ -151,7 +151,10 @@ public final class RegistryFaults {
         return quotas.getOrDefault(project, Long.MAX_VALUE);
     }
 
-    /** Whether this piece of an upload is cut, once. */
+    /**
+     * Counts an upload chunk and returns whether its connection should break. Returns true at most once for each
+     * injected fault.
+     */
     boolean cutsThisChunk() {
         return chunks++ == cutChunk;
     }

@@ -5,20 +5,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What went over each link, counted where it arrives. A link is a client and a registry; where registries replicate,
- * the client is {@code registry:<name>}.
+ * Traffic counters for each link, recorded at the receiving end. A link connects a client and a registry. For
+ * replication between registries, the client is {@code registry:<name>}.
  *
  * <p>Thread-safe.
  */
 public final class RegistryTraffic {
     private final Map<Link, Count> links = new TreeMap<>();
 
-    /**
-     * One link.
-     *
-     * @param client who asks
-     * @param registry who answers
-     */
+    /** A client and a registry, identified by their names. */
     public record Link(String client, String registry) implements Comparable<Link> {
         @Override
         public int compareTo(Link other) {
@@ -28,13 +23,12 @@ public final class RegistryTraffic {
     }
 
     /**
-     * What went over one link so far.
+     * The traffic on one link so far.
      *
-     * @param requests how many
-     * @param up bytes of blobs that were sent to the registry, those of broken uploads included
-     * @param down bytes of blobs that the registry sent
-     * @param mounted bytes of blobs that were mounted and thus cost nothing
-     * @param blobs how often each blob arrived whole, up or down, by digest
+     * @param up blob bytes sent to the registry, including those of interrupted uploads
+     * @param down blob bytes sent by the registry
+     * @param mounted blob bytes that were mounted instead of transferred
+     * @param blobs the number of complete transfers of each blob in either direction, by digest
      */
     public record Amounts(int requests, long up, long down, long mounted, Map<String, Integer> blobs) {
         public Amounts {
@@ -70,19 +64,18 @@ public final class RegistryTraffic {
         count(client, registry).blobs.merge(digest, 1, Integer::sum);
     }
 
-    /** All links that were used, in the order of their names. */
+    /** Returns the traffic of all links that were used, sorted by name. */
     public synchronized Map<Link, Amounts> amounts() {
         Map<Link, Amounts> all = new LinkedHashMap<>();
         links.forEach((link, c) -> all.put(link, new Amounts(c.requests, c.up, c.down, c.mounted, c.blobs)));
         return all;
     }
 
-    /** One link; nothing if it was not used. */
+    /** Returns the traffic of one link. All counters are zero if the link was not used. */
     public Amounts on(String client, String registry) {
         return amounts().getOrDefault(new Link(client, registry), new Amounts(0, 0, 0, 0, Map.of()));
     }
 
-    /** Counts from nothing again. */
     public synchronized void reset() {
         links.clear();
     }

@@ -9,12 +9,12 @@ import java.util.TreeMap;
 /**
  * One execution of a replication policy.
  *
- * <p>Not thread-safe: its registry sees to that.
+ * <p>Not thread-safe; guarded by the registry's lock.
  */
 final class ReplicationExecution {
     final long id;
     final long policy;
-    /** Repositories to the status of the task that copies them. */
+    /** The status of each copy task, by repository. */
     final Map<String, String> tasks = new TreeMap<>();
 
     String status = "InProgress";

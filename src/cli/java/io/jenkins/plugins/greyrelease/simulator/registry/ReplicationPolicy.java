@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A replication policy of a stand-in.
+ * A replication policy of a fake registry.
  *
- * @param name shown to people
- * @param enabled whether it can be started
- * @param from null: the Harbor whose policy it is
- * @param to null: the Harbor whose policy it is
- * @param namespace where repositories go, in place of their own; empty: where they are
- * @param filters type ({@code name}, {@code tag}) to pattern; none: everything
+ * @param name the display name
+ * @param enabled whether the policy can be started
+ * @param from the source, or null for the registry that owns the policy
+ * @param to the destination, or null for the registry that owns the policy
+ * @param namespace the destination namespace, or empty to keep each repository's namespace
+ * @param filters patterns by filter type ({@code name}, {@code tag}); an empty map matches everything
  */
 public record ReplicationPolicy(
         String name,
@@ -28,17 +28,17 @@ public record ReplicationPolicy(
         filters = new TreeMap<>(filters);
     }
 
-    /** One that pushes some repositories, such as {@code shop/**}, to another registry. */
+    /** Creates a policy that pushes matching repositories, such as {@code shop/**}, to another registry. */
     public static ReplicationPolicy push(String name, StandInRegistry to, String repositories) {
         return new ReplicationPolicy(name, true, null, to, "", Map.of("name", repositories));
     }
 
-    /** One that pulls some repositories from another registry. */
+    /** Creates a policy that pulls matching repositories from another registry. */
     public static ReplicationPolicy pull(String name, StandInRegistry from, String repositories) {
         return new ReplicationPolicy(name, true, from, null, "", Map.of("name", repositories));
     }
 
-    /** Harbor's words for it. */
+    /** Returns the policy in the format of Harbor's API. */
     ObjectNode json(long id) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("id", id).put("name", name).put("enabled", enabled);

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Harbor's replication: policies, executions, tasks; and how they lie.
+ * Simulates Harbor's replication policies, executions and tasks, including executions that report a wrong status.
  *
- * <p>Not thread-safe: its registry sees to that.
+ * <p>Not thread-safe; guarded by the registry's lock.
  */
 final class Replications {
     private static final Duration BEGINS_AFTER = Duration.ofSeconds(2);
@@ -29,7 +29,7 @@ final class Replications {
     private final Map<Long, ReplicationExecution> executions = new TreeMap<>();
     private long ids;
 
-    /** What goes to a repository of the other side. */
+    /** The content to copy to one repository of the destination. */
     private record Load(String repository, List<Manifest> manifests, Map<String, String> tags) {}
 
     Replications(StandInRegistry registry) {
@@ -56,7 +56,7 @@ final class Replications {
         return Optional.ofNullable(executions.get(id));
     }
 
-    /** Starts one; the answer says where it is. */
+    /** Starts an execution. The response has its URL in the {@code Location} header. */
     HttpReply start(long policyId) {
         ReplicationPolicy policy = policies.get(policyId);
         if (policy == null) {
@@ -72,7 +72,7 @@ final class Replications {
         return HttpReply.of(201).with("Location", "/api/v2.0/replication/executions/" + execution.id);
     }
 
-    /** Plans the tasks, and ends them when the bytes could have gone over the link. */
+    /** Creates the tasks, and completes them after the time that the transfer would take on the link. */
     private void begin(ReplicationPolicy policy, ReplicationExecution execution, Replicating how) {
         if (how == Replicating.POLICY_DELETED) {
             remove(execution.policy);
@@ -142,7 +142,7 @@ final class Replications {
         return loads;
     }
 
-    /** Children first, and what is about a manifest after it. */
+    /** Collects manifests in push order: children before their index, and referrers after their subject. */
     private static void gather(Repository repository, String digest, Map<String, Manifest> ordered) {
         repository.manifest(digest).filter(m -> !ordered.containsKey(digest)).ifPresent(m -> {
             if (m.isIndex()) {

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One repository: which blobs, manifests and tags it has.
+ * The blobs, manifests and tags of one repository.
  *
- * <p>Not thread-safe: its registry sees to that.
+ * <p>Not thread-safe; guarded by the registry's lock.
  */
 final class Repository {
 
@@ -24,14 +24,14 @@ final class Repository {
     final Map<String, String> tags = new TreeMap<>();
 
     /**
-     * A manifest as it was put.
+     * A stored manifest.
      *
-     * @param type its media type
-     * @param content byte for byte
+     * @param type the media type
+     * @param content the exact bytes that were pushed
      */
     record Manifest(String digest, String type, byte[] content) {
 
-        /** @throws IllegalArgumentException if it is no JSON object */
+        /** @throws IllegalArgumentException if the content is not a JSON object */
         JsonNode json() {
             try {
                 JsonNode tree = Json.readTree(content);
@@ -48,7 +48,10 @@ final class Repository {
             return json().has("manifests");
         }
 
-        /** Digests of the blobs that have to be there: config and layers, but for those that are kept elsewhere. */
+        /**
+         * Returns the digests of the blobs that the repository must have: the config and all layers except foreign
+         * layers.
+         */
         List<String> blobs() {
             List<String> named = new ArrayList<>();
             Optional.ofNullable(json().path("config").get("digest")).ifPresent(d -> named.add(d.asText()));
@@ -61,14 +64,14 @@ final class Repository {
             return named;
         }
 
-        /** Digests of the manifests it names, if it is an index. */
+        /** Returns the digests of the child manifests if this manifest is an index. */
         List<String> children() {
             List<String> named = new ArrayList<>();
             json().path("manifests").forEach(m -> named.add(m.path("digest").asText()));
             return named;
         }
 
-        /** Digest of the manifest that this one is about, such as what it signs. */
+        /** Returns the digest of this manifest's subject, such as the image that it signs. */
         Optional<String> subject() {
             return Optional.ofNullable(json().path("subject").get("digest")).map(JsonNode::asText);
         }
@@ -81,12 +84,15 @@ final class Repository {
         }
     }
 
-    /** A manifest by digest or tag. */
+    /** Finds a manifest by digest or tag. */
     Optional<Manifest> manifest(String reference) {
         return Optional.ofNullable(manifests.get(tags.getOrDefault(reference, reference)));
     }
 
-    /** Manifests about this one: those that name it as their subject, and cosign's by its tag. */
+    /**
+     * Returns the referrers of a digest: manifests that have it as their subject, and the cosign signature found by its
+     * tag.
+     */
     List<Manifest> about(String digest) {
         List<Manifest> about = new ArrayList<>();
         manifests.values().stream()

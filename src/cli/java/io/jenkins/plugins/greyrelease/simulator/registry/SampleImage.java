@@ -17,10 +17,11 @@ import java.util.TreeMap;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A made-up image, whole: its layers hold no files, but random bytes, the same for the same seed.
+ * A complete generated image. Its layers contain random bytes instead of files, and the same seed produces the same
+ * bytes.
  *
- * @param blobs config and layers of all its manifests; nobody changes them
- * @param manifests in the order in which they can be put; the last one is the image
+ * @param blobs the configs and layers of all manifests; must not be modified
+ * @param manifests the manifests in push order; the last one is the image itself
  */
 public record SampleImage(List<byte[]> blobs, List<Part> manifests) {
     private static final String OCI = "application/vnd.oci.image.";
@@ -28,14 +29,14 @@ public record SampleImage(List<byte[]> blobs, List<Part> manifests) {
     private static final int GZIP_FLAGS = 3;
     private static final int GZIP_COMMENT = 16;
     private static final int GZIP_HEADER = 10;
-    /** Two blocks of zeros are a tar without files. */
+    /** A gzipped empty tar archive, which consists of two blocks of zeros. */
     private static final byte[] EMPTY = packed(new byte[1024]);
 
     /**
      * A manifest or an index.
      *
-     * @param type its media type
-     * @param content byte for byte
+     * @param type the media type
+     * @param content the exact bytes
      */
     public record Part(String type, byte[] content) {
         Repository.Manifest stored() {
@@ -49,16 +50,16 @@ public record SampleImage(List<byte[]> blobs, List<Part> manifests) {
     }
 
     /**
-     * An image for one platform.
+     * Creates a single-platform image.
      *
-     * @param seed what it is made from: the same seed, the same digest
-     * @param layers bytes of each layer
+     * @param seed determines the content, so the same seed gives the same digest
+     * @param layers the size of each layer in bytes
      */
     public static SampleImage of(String seed, int... layers) {
         return of(seed, "amd64", new TreeMap<>(), layers);
     }
 
-    /** An image of these layers, for one platform. */
+    /** Creates a single-platform image from the given layers. */
     public static SampleImage layered(List<byte[]> layers) {
         return of("", "amd64", new TreeMap<>(), layers);
     }
@@ -93,7 +94,10 @@ public record SampleImage(List<byte[]> blobs, List<Part> manifests) {
         return new SampleImage(blobs, List.of(new Part(OCI + "manifest.v1+json", bytes(manifest))));
     }
 
-    /** An empty archive, packed, with a comment that gives it its size; where there is no room for one, bytes alone. */
+    /**
+     * Creates a gzipped empty archive that is padded to the given size with a gzip comment. Returns plain random bytes
+     * if the size is too small for that.
+     */
     private static byte[] layer(SplittableRandom random, int size) {
         byte[] layer = new byte[size];
         random.nextBytes(layer);
@@ -122,10 +126,10 @@ public record SampleImage(List<byte[]> blobs, List<Part> manifests) {
     }
 
     /**
-     * An image for several platforms, behind an index.
+     * Creates a multi-platform image with an index.
      *
      * @param architectures such as {@code amd64} and {@code arm64}
-     * @param layers bytes of each layer of each platform; their contents differ
+     * @param layers the size of each layer in bytes; the content differs between platforms
      */
     public static SampleImage index(String seed, List<String> architectures, int... layers) {
         List<byte[]> blobs = new ArrayList<>();
@@ -145,12 +149,12 @@ public record SampleImage(List<byte[]> blobs, List<Part> manifests) {
         return new SampleImage(blobs, parts);
     }
 
-    /** As {@link #of}, with labels in its configuration beside those that it has anyway. */
+    /** Like {@link #of}, but with additional labels in the image config. */
     public static SampleImage labelled(String seed, Map<String, String> labels, int... layers) {
         return of(seed, "amd64", new TreeMap<>(labels), layers);
     }
 
-    /** The same with annotations of the image itself, which make another digest. */
+    /** Returns a copy with annotations on the top-level manifest, which changes the digest. */
     public SampleImage annotated(Map<String, String> annotations) {
         Part last = manifests.get(manifests.size() - 1);
         ObjectNode manifest = read(last.content());
@@ -169,7 +173,7 @@ public record SampleImage(List<byte[]> blobs, List<Part> manifests) {
         }
     }
 
-    /** What cosign writes beside an image that it signs; to be put under {@link #signatureTag}. */
+    /** Creates the artifact that cosign stores for a signed image. Push it with the tag from {@link #signatureTag}. */
     public static SampleImage signature(String digest) {
         ObjectNode signed = JSON.objectNode();
         signed.withObject("/critical/image").put("docker-manifest-digest", digest);
@@ -187,12 +191,11 @@ public record SampleImage(List<byte[]> blobs, List<Part> manifests) {
         return digest.replace(':', '-') + ".sig";
     }
 
-    /** Its digest, as registries write it. */
     public String digest() {
         return ContentDigests.digest(manifests.get(manifests.size() - 1).content());
     }
 
-    /** Bytes of all its blobs. */
+    /** Returns the total size of all blobs in bytes. */
     public long size() {
         return blobs.stream().mapToLong(blob -> blob.length).sum();
     }

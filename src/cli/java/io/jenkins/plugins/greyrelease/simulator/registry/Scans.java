@@ -12,16 +12,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Harbor's scans for vulnerabilities: what they find is told beforehand. Each image of a list is scanned by itself, and
- * what is known of the list is put together from that, as {@code src/pkg/scan/vuln} of Harbor 2.16 does.
+ * Simulates Harbor's vulnerability scans with preconfigured findings. Each image of an index is scanned separately, and
+ * the results are merged as in {@code src/pkg/scan/vuln} of Harbor 2.16.
  *
- * <p>Threads: set what they find before requests come, or from the thread of the simulation.
+ * <p>Configure findings before the first request, or from the simulation thread.
  */
 public final class Scans {
     private static final String REPORT = "application/vnd.security.vulnerability.report; version=1.1";
     private static final Duration PENDING = Duration.ofSeconds(5);
     private static final Duration RUNNING = Duration.ofSeconds(20);
-    /** {@code Severity.Code}: an unknown one counts as none. */
+    /** Ordered as by Harbor's {@code Severity.Code}, in which Unknown counts as None. */
     private static final List<String> SEVERITIES =
             List.of("None", "Unknown", "Negligible", "Low", "Medium", "High", "Critical");
 
@@ -38,48 +38,51 @@ public final class Scans {
         this.registry = registry;
     }
 
-    /** What scans of this image find: one vulnerability, such as {@code High}; nothing if not said. */
+    /**
+     * Makes scans of the image find one vulnerability of the given severity, such as {@code High}. By default, scans
+     * find nothing.
+     */
     public Scans finds(String digest, String severity) {
         return finds(digest, Map.of("CVE-2026-1", severity));
     }
 
-    /** @param severities of vulnerabilities, by their names */
+    /** @param severities the severity of each vulnerability, by CVE ID */
     public Scans finds(String digest, Map<String, String> severities) {
         findings.put(digest, new TreeMap<>(severities));
         return this;
     }
 
-    /** Vulnerabilities that every project allows. */
+    /** Adds vulnerabilities to the allowlist of every project. */
     public Scans exempt(String... names) {
         exempt.addAll(List.of(names));
         return this;
     }
 
-    /** There is no scanner. */
+    /** Simulates a registry without a scanner. */
     public Scans unavailable() {
         scanner = false;
         return this;
     }
 
-    /** All scans end in an error. */
+    /** Makes all scans end in an error. */
     public Scans fail() {
         breaks = true;
         return this;
     }
 
-    /** Scans of this image end in an error. */
+    /** Makes scans of the image end in an error. */
     public Scans fail(String digest) {
         broken.add(digest);
         return this;
     }
 
-    /** Scans of this image wait so long for their turn. */
+    /** Sets how long scans of the image stay {@code Pending}. */
     public Scans queue(String digest, Duration pause) {
         waits.put(digest, pause);
         return this;
     }
 
-    /** The vulnerabilities that projects allow. */
+    /** Returns the CVE allowlist that all projects share. */
     ObjectNode allowlist() {
         ObjectNode list = JsonNodeFactory.instance.objectNode();
         ArrayNode items = list.putArray("items");
@@ -87,7 +90,7 @@ public final class Scans {
         return list;
     }
 
-    /** Begins a scan of each image, unless one of it is under way. */
+    /** Starts a scan of each image that is not already being scanned. */
     HttpReply start(List<String> images) {
         if (!scanner) {
             return HttpReply.refusal(412, "PRECONDITION", "no available scanner for project: 1");
@@ -117,7 +120,10 @@ public final class Scans {
         return status.equals("Pending") || status.equals("Running");
     }
 
-    /** The overview of an artifact with these images; empty unless all of them were scanned at some time. */
+    /**
+     * Returns the scan overview of an artifact that consists of these images. The overview is empty unless a scan was
+     * started for every image.
+     */
     ObjectNode overview(List<String> images) {
         ObjectNode overview = JsonNodeFactory.instance.objectNode();
         if (images.isEmpty() || !statuses.keySet().containsAll(images)) {
@@ -144,7 +150,10 @@ public final class Scans {
         return overview;
     }
 
-    /** {@code MergeScanStatus}: a list is done as soon as one of its images is, unless another one runs. */
+    /**
+     * Follows Harbor's {@code MergeScanStatus}: an index counts as finished as soon as one image is, unless another
+     * scan is running.
+     */
     private static String merged(String one, String other) {
         for (String first : List.of("Running", "Success", "Error")) {
             if (one.equals(first) || other.equals(first)) {
@@ -166,7 +175,7 @@ public final class Scans {
         return found;
     }
 
-    /** All that was found, one by one. */
+    /** Returns the full vulnerability report. */
     ObjectNode report(List<String> images) {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         ArrayNode all = answer.putObject(REPORT).putArray("vulnerabilities");

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 
-/** Takes in the body of a request, as the network would. */
+/** Collects the body of a request in memory. */
 public final class SentBody implements Flow.Subscriber<ByteBuffer> {
     private final ByteArrayOutputStream arrived = new ByteArrayOutputStream();
     private final CompletableFuture<byte[]> whole = new CompletableFuture<>();
 
     private SentBody() {}
 
-    /** The whole body; fails as its publisher does. */
+    /** Returns the complete body. The future fails if the publisher fails. */
     public static CompletableFuture<byte[]> collect(Optional<BodyPublisher> body) {
         SentBody sent = new SentBody();
         if (body.isEmpty()) {

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Stand-in registries, and the network between them and their clients.
+ * Fake registries and the network between them and their clients.
  *
- * <p>Threads: everything may be called from any; what the clients of {@link #client} answer comes on the scheduler's.
+ * <p>Thread-safe. Clients created by {@link #client} complete their responses on the scheduler's threads.
  */
 public final class SimulatedNetwork {
     private static final Speed FAST = new Speed(Duration.ofMillis(5), 100_000_000);
@@ -28,10 +28,10 @@ public final class SimulatedNetwork {
     private int ids;
 
     /**
-     * How fast a link is.
+     * The speed of a link.
      *
-     * @param delay of each request, there and back
-     * @param bytesPerSecond 1 or more, each way
+     * @param delay the round-trip time of each request
+     * @param bytesPerSecond the bandwidth in each direction; at least 1
      */
     public record Speed(Duration delay, long bytesPerSecond) {
         Duration of(long bytes) {
@@ -39,7 +39,7 @@ public final class SimulatedNetwork {
         }
     }
 
-    /** @param scheduler clock and executor, virtual or not */
+    /** @param scheduler the clock and executor, in virtual or real time */
     public SimulatedNetwork(Scheduler scheduler) {
         this.scheduler = scheduler;
     }
@@ -47,8 +47,8 @@ public final class SimulatedNetwork {
     /**
      * Adds a registry.
      *
-     * @param name unique
-     * @param url scheme, host and port; nothing is opened there
+     * @param name must be unique
+     * @param url scheme, host and port; no socket is opened
      */
     public synchronized StandInRegistry add(String name, String url) {
         StandInRegistry registry = new StandInRegistry(name, url, this);
@@ -58,31 +58,29 @@ public final class SimulatedNetwork {
         return registry;
     }
 
-    /** The registry of this name. */
     public synchronized Optional<StandInRegistry> named(String name) {
         return Optional.ofNullable(registries.get(name));
     }
 
-    /** All registries, in the order of their names. */
+    /** Returns all registries, sorted by name. */
     public synchronized Collection<StandInRegistry> registries() {
         return List.copyOf(registries.values());
     }
 
-    /** Makes a link as slow as wanted, both ways; 5 ms and 100 MB/s if not said. */
+    /** Sets the speed of a link in both directions (default: 5 ms and 100 MB/s). */
     public synchronized void speed(String client, String registry, Speed speed) {
         speeds.put(new Link(client, registry), speed);
     }
 
-    /** What went over the links. */
     public RegistryTraffic traffic() {
         return traffic;
     }
 
     /**
-     * An HTTP client that reaches these registries, and nothing else, by their hosts and without a socket, in the
+     * Creates an HTTP client that can reach only these registries. It routes by host, opens no socket and runs in the
      * scheduler's time.
      *
-     * @param name as {@link RegistryTraffic} counts it
+     * @param name the client's name in {@link RegistryTraffic}
      */
     public HttpClient client(String name) {
         return new StandInClient(name, this);
@@ -92,7 +90,7 @@ public final class SimulatedNetwork {
         return speeds.getOrDefault(link, FAST);
     }
 
-    /** Who listens there. */
+    /** Finds the registry with the URI's scheme, host and port. */
     synchronized Optional<StandInRegistry> at(URI uri) {
         String address = uri.getScheme() + "://" + uri.getRawAuthority();
         return registries.values().stream().filter(r -> r.url().equals(address)).findFirst();

@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Java's HTTP client without a network: requests go to the stand-ins of a {@link SimulatedNetwork} in its scheduler's
- * time. Time-outs of requests hold; redirects are never followed.
+ * An in-process HTTP client that sends requests to the registries of a {@link SimulatedNetwork}, in the scheduler's
+ * time. It honours request timeouts and never follows redirects.
  *
- * <p>Thread-safe. Futures end on the scheduler's threads.
+ * <p>Thread-safe. Futures complete on the scheduler's threads.
  */
 final class StandInClient extends AsyncClient {
     private final String name;
@@ -72,7 +72,7 @@ final class StandInClient extends AsyncClient {
         });
     }
 
-    /** Waiting would stop the simulation's only thread. */
+    /** Unsupported, because blocking would stall the simulation's only thread. */
     @Override
     public <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> handler) {
         throw new UnsupportedOperationException("a stand-in is asked with sendAsync only: " + request.uri());

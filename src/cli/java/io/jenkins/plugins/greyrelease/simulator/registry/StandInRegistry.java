@@ -14,10 +14,10 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * One registry of a {@link SimulatedNetwork}, kept in memory: the distribution API and Harbor's own as far as it is
- * used.
+ * An in-memory registry in a {@link SimulatedNetwork}. It implements the distribution API and the parts of Harbor's API
+ * that this project uses.
  *
- * <p>Thread-safe: requests and what tests do to it are done one after the other.
+ * <p>Thread-safe: requests and changes made by tests are serialized.
  */
 public final class StandInRegistry {
     private final String name;
@@ -32,10 +32,10 @@ public final class StandInRegistry {
     private final Map<String, Repository> repositories = new TreeMap<>();
     private Manner manner = (call, usual) -> usual.get();
 
-    /** How one kind of registry answers, where it differs from Harbor. */
+    /** Overrides responses to imitate a registry product that differs from Harbor. */
     @FunctionalInterface
     public interface Manner {
-        /** @param usual does what is asked for, and answers as Harbor */
+        /** @param usual handles the request and returns Harbor's response */
         HttpReply answer(HttpCall call, Supplier<HttpReply> usual);
     }
 
@@ -45,55 +45,56 @@ public final class StandInRegistry {
         this.net = net;
     }
 
-    /** Its name in the network, and in {@link RegistryTraffic}. */
+    /** Returns the registry's name in the network and in {@link RegistryTraffic}. */
     public String name() {
         return name;
     }
 
-    /** Scheme, host and port: where it is. */
+    /** Returns the scheme, host and port. */
     public String url() {
         return url;
     }
 
-    /** Host and port, as image references begin with it. */
+    /** Returns the host and port, as used in image references. */
     public String host() {
         return url.replaceFirst("^https?://", "");
     }
 
-    /** What goes wrong here. */
     public RegistryFaults faults() {
         return faults;
     }
 
-    /** Lets it answer as another kind of registry. */
+    /** Makes this registry respond like another registry product. */
     public synchronized StandInRegistry as(Manner kind) {
         manner = kind;
         return this;
     }
 
-    /** What its scanner does. */
     public Scans scans() {
         return scans;
     }
 
-    /** Lets somebody in. */
+    /** Adds an account. */
     public synchronized StandInRegistry with(RegistryAccount account) {
         guard.add(account);
         return this;
     }
 
-    /** Lets everybody do everything, without a login. */
+    /** Allows all operations without credentials. */
     public synchronized StandInRegistry open() {
         guard.open();
         return this;
     }
 
-    /** All tokens that were given out are good for nothing any more. */
+    /** Invalidates all issued tokens. */
     public synchronized void forgetTokens() {
         guard.forgetTokens();
     }
 
-    /** Puts an image there, all its parts, without any traffic; the tag is moved if it was elsewhere. */
+    /**
+     * Stores an image with all its manifests and blobs, without counting any traffic. Moves the tag if it already
+     * exists.
+     */
     public void put(String repository, String tag, SampleImage image) {
         put(repository, image);
         synchronized (this) {
@@ -101,7 +102,7 @@ public final class StandInRegistry {
         }
     }
 
-    /** As above, without a tag. */
+    /** Stores an image without a tag. */
     public synchronized void put(String repository, SampleImage image) {
         Repository to = repository(repository);
         image.blobs().forEach(blob -> {
@@ -112,7 +113,10 @@ public final class StandInRegistry {
         image.manifests().forEach(m -> to.manifests.put(ContentDigests.digest(m.content()), m.stored()));
     }
 
-    /** Says that it has an image of this digest, whose content nobody knows: who reads it gets another one's. */
+    /**
+     * Makes the registry report that it has a digest whose real content is unknown. Reading that digest returns the
+     * content of a placeholder image.
+     */
     public void claim(String repository, String digest) {
         SampleImage unknown = SampleImage.of(digest, 1);
         put(repository, digest.replace(':', '-'), unknown);
@@ -124,17 +128,17 @@ public final class StandInRegistry {
         }
     }
 
-    /** Digest of a tag or digest that is there. */
+    /** Resolves a tag or digest. Returns empty if the repository does not have it. */
     public synchronized Optional<String> digest(String repository, String reference) {
         return find(repository).flatMap(r -> r.manifest(reference)).map(Manifest::digest);
     }
 
-    /** Digests of all blobs of a repository. */
+    /** Returns the digests of all blobs in a repository. */
     public synchronized Set<String> blobs(String repository) {
         return find(repository).<Set<String>>map(r -> new TreeSet<>(r.blobs)).orElse(Set.of());
     }
 
-    /** Takes an image away: its manifest, and tags on it. */
+    /** Deletes an image's manifest and the tags that point to it. */
     public synchronized void remove(String repository, String reference) {
         find(repository).flatMap(r -> r.manifest(reference)).ifPresent(m -> {
             repository(repository).manifests.remove(m.digest());
@@ -142,26 +146,21 @@ public final class StandInRegistry {
         });
     }
 
-    /** Loses the bytes of a blob, as a broken disk does; manifests that refer to it stay. */
+    /** Removes a blob to simulate a disk failure. Manifests that refer to the blob remain. */
     public synchronized void lose(String repository, String blob) {
         repository(repository).blobs.remove(blob);
     }
 
-    /**
-     * Adds a replication policy.
-     *
-     * @return its id
-     */
+    /** Adds a replication policy and returns its ID. */
     public synchronized long replicate(ReplicationPolicy policy) {
         return replications.add(policy);
     }
 
-    /** Deletes a replication policy, and its executions with it. */
+    /** Deletes a replication policy and its executions. */
     public synchronized void removePolicy(long id) {
         replications.remove(id);
     }
 
-    /** Answers a request. */
     public synchronized HttpReply handle(HttpCall call) {
         traffic().request(call.client(), name);
         return faults.instead(call).orElseGet(() -> manner.answer(call, () -> answer(call)));
@@ -180,7 +179,7 @@ public final class StandInRegistry {
         return HttpReply.refusal(404, "NOT_FOUND", "there is nothing at " + call.path());
     }
 
-    /** Harbor's answer if a blob is more than the project may hold; empty: there is room. */
+    /** Returns Harbor's error response if the blob would exceed the project's quota, or empty if it fits. */
     Optional<HttpReply> overQuota(String repository, String digest) {
         String project = repository.replaceFirst("/.*", "");
         Set<String> held = new TreeSet<>();
@@ -204,12 +203,11 @@ public final class StandInRegistry {
         return Collections.unmodifiableCollection(List.copyOf(repositories.keySet()));
     }
 
-    /** A repository that is there. */
     Optional<Repository> find(String repository) {
         return Optional.ofNullable(repositories.get(repository));
     }
 
-    /** A repository, made if need be. */
+    /** Returns the repository, and creates it if necessary. */
     Repository repository(String repository) {
         return repositories.computeIfAbsent(repository, r -> new Repository());
     }
@@ -231,8 +229,8 @@ public final class StandInRegistry {
     }
 
     /**
-     * Does something later, when nothing else is done here. It may take hold of another registry too: of all that do,
-     * one at a time.
+     * Schedules a task that runs under this registry's lock. The task may also lock another registry, so such tasks run
+     * one at a time across the network.
      */
     void after(Duration delay, Runnable task) {
         net.scheduler().after(delay, () -> {
@@ -244,12 +242,12 @@ public final class StandInRegistry {
         });
     }
 
-    /** Does something while nothing else is done here. */
+    /** Runs the work under this registry's lock. */
     synchronized <T> T locked(Supplier<T> work) {
         return work.get();
     }
 
-    /** How long bytes take from one registry to another. */
+    /** Returns the time needed to transfer the bytes between two registries. */
     Duration linkTime(StandInRegistry from, StandInRegistry to, long bytes) {
         SimulatedNetwork.Speed speed = net.speed(new RegistryTraffic.Link("registry:" + from.name(), to.name()));
         return speed.delay().plus(speed.of(bytes));

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What has arrived of a blob, chunk by chunk: kept as it came, hashed once. Not thread-safe. */
+/** The chunks of a blob received so far. Each chunk is stored as it arrived and hashed once. Not thread-safe. */
 final class UploadBuffer {
     private final List<byte[]> chunks = new ArrayList<>();
     private final MessageDigest hash = ContentDigests.hash();
     private int size;
 
-    /** The beginning of a chunk, which nobody changes any more. */
+    /** Appends the first {@code length} bytes of a chunk. The caller must not modify the array afterwards. */
     void add(byte[] chunk, int length) {
         chunks.add(length == chunk.length ? chunk : Arrays.copyOf(chunk, length));
         hash.update(chunk, 0, length);
@@ -22,7 +22,7 @@ final class UploadBuffer {
         return size;
     }
 
-    /** Of what is there so far. */
+    /** Returns the digest of the bytes received so far. */
     String digest() {
         try {
             return ContentDigests.digest((MessageDigest) hash.clone());
@@ -31,7 +31,6 @@ final class UploadBuffer {
         }
     }
 
-    /** All of it. */
     byte[] whole() {
         if (chunks.size() == 1) {
             return chunks.get(0);

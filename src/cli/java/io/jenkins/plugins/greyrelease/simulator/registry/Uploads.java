@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Uploads of blobs: {@code /v2/<repository>/blobs/uploads/}. A location must be used as it was given: it carries the
- * state of the upload.
+ * Handles blob uploads at {@code /v2/<repository>/blobs/uploads/}. Clients must use the {@code Location} URL unchanged,
+ * because it carries the state of the upload.
  *
- * <p>Not thread-safe: its registry sees to that.
+ * <p>Not thread-safe; guarded by the registry's lock.
  */
 final class Uploads {
     private final StandInRegistry registry;
@@ -20,7 +20,7 @@ final class Uploads {
         this.registry = registry;
     }
 
-    /** {@code POST}: begins one, mounts a blob, or takes a whole blob. */
+    /** Handles {@code POST}, which starts an upload, mounts a blob, or uploads a blob in a single request. */
     HttpReply begin(HttpCall call, String repository) {
         Map<String, String> query = call.query();
         String mount = query.get("mount");
@@ -45,7 +45,7 @@ final class Uploads {
                 && registry.guard().refusal(call, from, RegistryAccount.PULL).isEmpty();
     }
 
-    /** Everything that is done with one that was begun. */
+    /** Handles a request for an existing upload session. */
     HttpReply go(HttpCall call, String repository, String id) {
         Session session = sessions.get(id);
         if (session == null || !session.repository().equals(repository)) {
@@ -66,7 +66,7 @@ final class Uploads {
         };
     }
 
-    /** What went wrong; empty: it has arrived. */
+    /** Appends the request body to the upload. Returns the error response, or empty on success. */
     private Optional<HttpReply> append(HttpCall call, Session session) {
         Optional<String> range = call.header("Content-Range");
         String from = range.map(r -> r.replaceFirst("^bytes[ =]", "").split("-")[0])

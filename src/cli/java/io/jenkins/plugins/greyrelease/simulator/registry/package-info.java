@@ -1,6 +1,6 @@
 /**
- * Stand-in registries: the distribution API and the part of Harbor's API that is used, kept in memory, answering in
- * virtual time without a socket or over loopback HTTP. Written from the distribution specification and from what Harbor
- * 2.x answers.
+ * Fake in-memory registries that implement the distribution API and the parts of Harbor's API that this project uses.
+ * They respond either in virtual time without a socket, or over loopback HTTP. Based on the distribution specification
+ * and on the responses of Harbor 2.x.
  */
 package io.jenkins.plugins.greyrelease.simulator.registry;

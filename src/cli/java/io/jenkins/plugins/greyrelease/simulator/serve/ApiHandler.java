@@ -30,7 +30,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** The API of one simulated cluster. */
+/** Serves the Kubernetes API of one simulated cluster over HTTP. */
 final class ApiHandler implements HttpHandler {
     private static final Duration LONGEST_WATCH = Duration.ofMinutes(30);
 
@@ -42,10 +42,10 @@ final class ApiHandler implements HttpHandler {
     private final Set<LogFeed> logs = ConcurrentHashMap.newKeySet();
 
     /**
-     * What all clusters of a served fleet share.
+     * State shared by all clusters of a served fleet.
      *
-     * @param token that every request must bear
-     * @param writing where answers are written
+     * @param token the bearer token that requests must carry
+     * @param writing the executor that writes responses
      */
     record Served(RealTime time, JsonNode version, String token, Executor writing) {
         @Override
@@ -55,8 +55,8 @@ final class ApiHandler implements HttpHandler {
     }
 
     /**
-     * @param root path before {@code /api}
-     * @param known whether only those know the path who may enter
+     * @param root the path prefix before {@code /api}
+     * @param known whether the path is a secret, so that requests without a token are accepted
      */
     ApiHandler(Cluster cluster, String root, boolean known, Served served) {
         this.cluster = cluster;
@@ -92,7 +92,7 @@ final class ApiHandler implements HttpHandler {
                     && ProtobufReview.TYPE.equals(exchange.getRequestHeaders().getFirst("Content-Type"));
             byte[] body = review ? ProtobufReview.json(sent) : sent;
             if (query.flag("watch") && query.text("sendInitialEvents") != null) {
-                // as a server without the feature WatchList: clients then list first
+                // Respond like a server without the WatchList feature, so that clients fall back to a list.
                 reply.send(422, WireTexts.failure(422, "Invalid", "sendInitialEvents: Forbidden for watch"));
             } else if (exchange.getRequestMethod().equals("GET") && query.flag("watch")) {
                 watch(
@@ -124,7 +124,7 @@ final class ApiHandler implements HttpHandler {
         }
     }
 
-    /** Answers what programs ask first: which kinds and namespaces there are. */
+    /** Handles discovery and namespace requests, which clients send first. Returns whether the request was handled. */
     private boolean told(HttpExchange exchange, String path, ServedReply reply) throws IOException {
         Optional<JsonNode> discovery = ServedDiscovery.of(path);
         if (discovery.isPresent()) {
@@ -137,7 +137,7 @@ final class ApiHandler implements HttpHandler {
         return namespace.isPresent();
     }
 
-    /** What the client wants to read: objects as they are, or a table. */
+    /** Returns the conversion to the format that the client requested: plain objects or a Table. */
     private UnaryOperator<JsonNode> form(HttpExchange exchange, String kind) {
         boolean whole = "Object".equals(ListQuery.of(exchange.getRequestURI()).text("includeObject"));
         return ServedTable.isWanted(exchange.getRequestHeaders().getFirst("Accept"))
@@ -145,7 +145,7 @@ final class ApiHandler implements HttpHandler {
                 : found -> found;
     }
 
-    /** Ends all watches; called in the simulation. */
+    /** Ends all watches. Must be called on the simulation thread. */
     void close() {
         feeds.forEach(EventFeed::end);
         logs.forEach(LogFeed::end);
@@ -175,7 +175,10 @@ final class ApiHandler implements HttpHandler {
         });
     }
 
-    /** As the real server: the whole of it and what comes; lines with their times, which nobody asks without. */
+    /**
+     * Streams the existing log and then new lines, like the real API server. Timestamps are required, because all our
+     * clients request them.
+     */
     private void log(ApiPath at, ListQuery query, ServedReply reply) {
         if (!query.flag("follow") || !query.flag("timestamps")) {
             throw new IllegalArgumentException("logs are only simulated with follow=true and timestamps=true");
@@ -230,7 +233,7 @@ final class ApiHandler implements HttpHandler {
                     reply.send(500, WireTexts.failure(500, "InternalError", failure.toString()));
                 }
             } catch (IOException e) {
-                // whoever asked has gone
+                // The client has disconnected.
                 reply.end();
             }
         }));
@@ -292,7 +295,7 @@ final class ApiHandler implements HttpHandler {
     private <T extends HasMetadata> CompletableFuture<JsonNode> update(
             Kind<T> kind, SentObject sent, WriteOptions options) {
         T object = sent.as(kind);
-        // whoever sends an object whole does not say what was seen; its resourceVersion guards it all the same
+        // A PUT does not include the object that the client read, but its resourceVersion still detects conflicts.
         return inTime(() -> cluster.update(kind, object, object, options).thenApply(WireTexts::tree));
     }
 
@@ -301,7 +304,7 @@ final class ApiHandler implements HttpHandler {
         return cluster.patch(kind, at.namespace(), at.name(), patch, options).thenApply(WireTexts::tree);
     }
 
-    /** A dry run refuses fields that the kind does not have. */
+    /** Applies a patch with strict field validation. The preceding dry run rejects unknown fields. */
     private <T extends HasMetadata> CompletableFuture<JsonNode> strictly(Kind<T> kind, ApiPath at, Patch patch) {
         return patch(kind, at, patch, WriteOptions.DRY_RUN)
                 .thenCompose(fine -> patch(kind, at, patch, WriteOptions.FOR_REAL));
@@ -316,7 +319,10 @@ final class ApiHandler implements HttpHandler {
                 warning -> exchange.getResponseHeaders().add("Warning", warning));
     }
 
-    /** The body with the name and namespace of its path, which it may leave out but not contradict. */
+    /**
+     * Parses the body and sets the name and namespace from the path. The body may omit them but must not contradict
+     * them.
+     */
     private static ObjectNode placed(ApiPath at, byte[] body) {
         ObjectNode object = WireTexts.object(body);
         ObjectNode meta = object.withObjectProperty("metadata");
@@ -353,7 +359,7 @@ final class ApiHandler implements HttpHandler {
         };
     }
 
-    /** What the simulation answers, unwrapped. */
+    /** Runs a call on the simulation thread and unwraps the cause of a failure. */
     private CompletableFuture<JsonNode> inTime(Supplier<CompletableFuture<? extends JsonNode>> call) {
         CompletableFuture<JsonNode> answer = new CompletableFuture<>();
         served.time().run(() -> call.get().whenComplete((result, failure) -> {

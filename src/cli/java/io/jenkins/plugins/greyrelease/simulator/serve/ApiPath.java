@@ -9,18 +9,19 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * What a path of the API names.
+ * A parsed Kubernetes API path.
  *
- * @param namespace null for all
+ * @param namespace null for all namespaces
  * @param name null for the whole collection
  * @param subresource such as {@code scale}, or empty
  */
 record ApiPath(Kind<?> kind, String namespace, String name, String subresource) {
 
     /**
-     * Reads a path; empty if nothing is served there.
+     * Parses a path. Returns empty if no resource is served at that path.
      *
-     * <p>Example: {@code /apis/apps/v1/namespaces/shop/deployments/cart/scale} is the scale of deployment cart in shop.
+     * <p>Example: {@code /apis/apps/v1/namespaces/shop/deployments/cart/scale} is the scale subresource of Deployment
+     * cart in namespace shop.
      */
     static Optional<ApiPath> of(String rawPath) {
         Deque<String> left = new ArrayDeque<>();

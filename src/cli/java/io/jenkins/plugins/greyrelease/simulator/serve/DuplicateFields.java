@@ -12,13 +12,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the fields that an object says twice. */
+/** Finds duplicate fields in a JSON document. */
 final class DuplicateFields {
     private static final JsonFactory JSON = new JsonFactory();
 
     private DuplicateFields() {}
 
-    /** Each as the real server words it, such as {@code duplicate field "spec.replicas"}. */
+    /**
+     * Returns a message for each duplicate in the API server's wording, such as
+     * {@code duplicate field "spec.replicas"}.
+     */
     static List<String> of(byte[] body) throws IOException {
         List<String> found = new ArrayList<>();
         Deque<Set<String>> open = new ArrayDeque<>();

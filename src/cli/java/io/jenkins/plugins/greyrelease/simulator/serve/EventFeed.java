@@ -8,20 +8,20 @@ import io.jenkins.plugins.greyrelease.kube.WatchListener;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
-/** One watch as it goes over the wire: a line for each event, in order. */
+/** Streams a watch to the client, one line for each event, in order. */
 final class EventFeed<T> extends WatchFeed implements WatchListener<T> {
     private final Kind<?> kind;
     private final Wish wish;
     private boolean taken;
 
     /**
-     * What the client wants of it.
+     * The watch options that the client requested.
      *
-     * @param form how it reads objects
+     * @param form converts objects to the requested format
      */
     record Wish(boolean bookmarks, FieldFilter filter, UnaryOperator<JsonNode> form) {}
 
-    /** @param writing where writing may block */
+    /** @param writing an executor on which writes may block */
     EventFeed(Kind<?> kind, ServedReply reply, Wish wish, RealTime time, Executor writing) {
         super(reply, time, writing);
         this.kind = kind;

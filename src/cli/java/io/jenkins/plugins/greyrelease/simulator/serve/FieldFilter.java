@@ -7,15 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A field selector, such as {@code metadata.name=cart,status.phase!=Failed}. Any field may be named; a real server
- * refuses those that it has no index for.
+ * A field selector, such as {@code metadata.name=cart,status.phase!=Failed}. Any field is accepted, whereas a real API
+ * server rejects fields that it has no index for.
  */
 record FieldFilter(List<Term> terms) {
 
-    /** One condition. */
     private record Term(String pointer, String value, boolean equal) {}
 
-    /** @param text null or empty: everything passes */
+    /** @param text the selector; null or empty matches everything */
     static FieldFilter of(String text) {
         List<Term> terms = new ArrayList<>();
         for (String term : text == null || text.isEmpty() ? new String[0] : text.split(",")) {
@@ -33,7 +32,7 @@ record FieldFilter(List<Term> terms) {
                 .allMatch(term -> object.at(term.pointer()).asText().equals(term.value()) == term.equal());
     }
 
-    /** The list without what does not pass. */
+    /** Removes the items that do not match from a list response. */
     JsonNode filtered(JsonNode list) {
         if (terms.isEmpty() || !list.has("items")) {
             return list;

@@ -12,7 +12,7 @@ final class KubeconfigText {
 
     private KubeconfigText() {}
 
-    /** One context for each cluster; the first is the current one. */
+    /** Returns a kubeconfig with one context for each cluster. The first is the current context. */
     static String of(List<String> clusters, UnaryOperator<String> url, String token) {
         ObjectNode config = WireTexts.empty().put("apiVersion", "v1").put("kind", "Config");
         ArrayNode places = config.putArray("clusters");

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The parameters of a request. */
+/** The query parameters of a request. */
 record ListQuery(Map<String, String> parameters) {
 
     static ListQuery of(URI uri) {
@@ -21,7 +21,7 @@ record ListQuery(Map<String, String> parameters) {
         return new ListQuery(parameters);
     }
 
-    /** Null if it is not there. */
+    /** Returns null if the parameter is absent. */
     String text(String name) {
         return parameters.get(name);
     }
@@ -31,7 +31,7 @@ record ListQuery(Map<String, String> parameters) {
         return value != null && (value.equals("true") || value.equals("1"));
     }
 
-    /** @throws IllegalArgumentException if it is no number */
+    /** @throws IllegalArgumentException if the value is not a number */
     Optional<Duration> seconds(String name) {
         String value = text(name);
         if (value == null || value.isEmpty()) {

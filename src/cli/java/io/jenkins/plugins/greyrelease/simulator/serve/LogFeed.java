@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** One log as it goes over the wire. */
+/** Streams a container log to the client. */
 final class LogFeed extends WatchFeed implements LogListener {
     private final Consumer<LogFeed> forget;
     private boolean begun;
 
-    /** @param writing where writing may block */
+    /** @param writing an executor on which writes may block */
     LogFeed(ServedReply reply, RealTime time, Executor writing, Consumer<LogFeed> forget) {
         super(reply, time, writing);
         this.forget = forget;

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A SelfSubjectAccessReview in protobuf, the one object that {@code k9s} sends so. The envelope is described in
- * {@code apimachinery/pkg/runtime/serializer/protobuf}, the fields are those of
+ * Decodes a SelfSubjectAccessReview from protobuf. It is the only object that {@code k9s} sends in that format. The
+ * envelope is described in {@code apimachinery/pkg/runtime/serializer/protobuf}, and the fields in
  * {@code authorization/v1/generated.proto}.
  */
 final class ProtobufReview {
     static final String TYPE = "application/vnd.kubernetes.protobuf";
 
     private static final byte[] MAGIC = {'k', '8', 's', 0};
-    /** In the order of their numbers, from 1. */
+    /** Ordered by field number, starting at 1. */
     private static final List<String> ATTRIBUTES =
             List.of("namespace", "verb", "group", "version", "resource", "subresource", "name");
 
@@ -27,7 +27,11 @@ final class ProtobufReview {
 
     private ProtobufReview() {}
 
-    /** The same as JSON. @throws IllegalArgumentException if it is something else */
+    /**
+     * Converts the protobuf body to JSON.
+     *
+     * @throws IllegalArgumentException if the body is not a valid review
+     */
     static byte[] json(byte[] body) {
         if (body.length < MAGIC.length || !Arrays.equals(MAGIC, 0, MAGIC.length, body, 0, MAGIC.length)) {
             throw new IllegalArgumentException("the body is not protobuf of Kubernetes");
@@ -49,7 +53,10 @@ final class ProtobufReview {
         return WireTexts.bytes(node);
     }
 
-    /** The fields of a message that have a length: texts and messages. Numbers are passed over. */
+    /**
+     * Returns the length-delimited fields of a message (strings and nested messages) by field number. Varint fields are
+     * skipped.
+     */
     private static Map<Integer, byte[]> fields(byte[] message) {
         Map<Integer, byte[]> fields = new HashMap<>();
         int[] at = {0};
@@ -69,7 +76,6 @@ final class ProtobufReview {
         return fields;
     }
 
-    /** A varint. */
     private static int number(byte[] message, int[] at) {
         int value = 0;
         for (int shift = 0; at[0] < message.length; shift += 7) {

@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.function.Consumer;
 
 /**
- * Lets virtual time pass with the machine's: every event runs when its time has come. What is done to the simulation
- * from outside goes through {@link #run}, so that all of it still happens one thing at a time.
+ * Advances virtual time in step with the wall clock, so that each event runs when it is due. All outside access to the
+ * simulation goes through {@link #run}, which keeps execution serial.
  *
- * <p>Thread-safe; holds no thread while nothing is due.
+ * <p>Thread-safe. Uses no thread while nothing is due.
  */
 final class RealTime {
     private final VirtualTime time;
@@ -25,11 +25,11 @@ final class RealTime {
     private boolean closed;
 
     /**
-     * Begins at once.
+     * Starts the clock immediately.
      *
-     * @param time from now on only touched in tasks of {@link #run}
-     * @param pace virtual seconds in one of the machine's, more than 0
-     * @param onError hears of mistakes in the simulation
+     * @param time may afterwards be accessed only from tasks passed to {@link #run}
+     * @param pace virtual seconds for each real second; must be positive
+     * @param onError receives exceptions thrown in the simulation
      */
     RealTime(VirtualTime time, Scheduler live, double pace, Consumer<RuntimeException> onError) {
         this.time = time;
@@ -42,7 +42,7 @@ final class RealTime {
         run(() -> {});
     }
 
-    /** Runs a task in the simulation, at the moment that it has come to. */
+    /** Advances virtual time to the present and runs the task in the simulation. */
     void run(Runnable task) {
         serial.execute(() -> {
             if (closed) {
@@ -58,12 +58,12 @@ final class RealTime {
         });
     }
 
-    /** Runs a task after so much virtual time; called in the simulation. */
+    /** Schedules a task after a delay in virtual time. Must be called on the simulation thread. */
     void after(Duration delay, Runnable task) {
         time.after(delay, task);
     }
 
-    /** Time stands still from the moment that {@code then} is called; harmless a second time. */
+    /** Stops the clock and then runs the callback. Safe to call more than once. */
     void stop(Runnable then) {
         serial.execute(() -> {
             closed = true;
@@ -83,12 +83,12 @@ final class RealTime {
         wake.cancel();
         time.next().ifPresent(due -> {
             double nanos = Math.max(0, due.minus(virtualNow()).toNanos()) / pace;
-            // a little late rather than too early, which would be for nothing
+            // Wake slightly late, because an early wake-up would find nothing due.
             wake = live.after(Duration.ofNanos((long) Math.ceil(nanos)).plusNanos(1000), () -> run(() -> {}));
         });
     }
 
-    /** The clock of the simulation, from any thread. */
+    /** Returns the simulated time. Safe to call from any thread. */
     Instant now() {
         return startedAt.plus(virtualNow().minus(startedVirtual));
     }

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * An object as somebody sent it.
+ * An object as a client sent it.
  *
- * @param object what it says; of fields that came twice the last
- * @param problems fields that came twice, as the real server words it
- * @param validation what is done about those and about fields that the kind does not have: {@code Strict} refuses,
- *     {@code Ignore} says nothing, all else warns
- * @param warnings take what is to be said beside the answer
+ * @param object the parsed body; the last of any duplicate fields wins
+ * @param problems messages about duplicate fields, in the API server's wording
+ * @param validation how duplicate and unknown fields are handled: {@code Strict} rejects them, {@code Ignore} ignores
+ *     them, and any other value causes warnings
+ * @param warnings receives the values of the response's {@code Warning} headers
  */
 record SentObject(ObjectNode object, List<String> problems, String validation, Consumer<String> warnings) {
 
-    /** @throws IllegalArgumentException if it is no object of this kind, or one that is refused */
+    /** @throws IllegalArgumentException if the body is not an object of this kind, or fails strict validation */
     <T extends HasMetadata> T as(Kind<T> kind) {
         StrictDecoder.Decoded<T> decoded;
         try {

@@ -5,15 +5,11 @@ import io.jenkins.plugins.greyrelease.kube.DeleteOptions;
 import io.jenkins.plugins.greyrelease.kube.DeleteOptions.Propagation;
 import java.util.Optional;
 
-/** How a delete is wanted. */
+/** Parses the options of a delete request. */
 final class ServedDeletion {
     private ServedDeletion() {}
 
-    /**
-     * Reads {@code DeleteOptions}.
-     *
-     * @throws IllegalArgumentException if the policy is not known
-     */
+    /** @throws IllegalArgumentException if the propagation policy is unknown */
     static DeleteOptions options(JsonNode given) {
         JsonNode preconditions = given.path("preconditions");
         Optional<Integer> grace = Optional.of(given.path("gracePeriodSeconds"))

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which kinds there are, for programs that ask first, such as {@code kubectl}: the documents of APIVersions,
- * APIGroupList, APIGroup and APIResourceList in {@code meta/v1}. Short names are those of the registries of
- * {@code kube-apiserver} ({@code ShortNames} in {@code pkg/registry}).
+ * Serves the API discovery documents that clients such as {@code kubectl} request first: APIVersions, APIGroupList,
+ * APIGroup and APIResourceList of {@code meta/v1}. The short names come from {@code kube-apiserver} ({@code ShortNames}
+ * in {@code pkg/registry}).
  */
 final class ServedDiscovery {
     private static final Map<String, String> SHORT = Map.ofEntries(
@@ -43,7 +43,7 @@ final class ServedDiscovery {
 
     private ServedDiscovery() {}
 
-    /** The document under a path; empty if this is no path of discovery. */
+    /** Returns the document for a path, or empty if the path is not a discovery path. */
     static Optional<JsonNode> of(String path) {
         String[] parts = path.replaceFirst("^/", "").replaceFirst("/$", "").split("/");
         boolean core = parts[0].equals("api");

@@ -24,12 +24,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Simulated clusters behind one port of this machine, each under its own path, in real time.
+ * Serves simulated clusters in real time on one local port, each under its own path.
  *
- * <p>Threads: from any. The simulation runs on the scheduler's; answers are written on threads of this class's own.
+ * <p>Thread-safe. The simulation runs on the scheduler's threads, and responses are written on this class's own thread
+ * pool.
  */
 public final class ServedFleet implements AutoCloseable {
-    /** All clusters share one server. */
+    /** The limit is high because all clusters share one server. */
     private static final int CONNECTIONS = 10_000;
 
     private static final int STAND_STILL_SECONDS = 5;
@@ -46,11 +47,11 @@ public final class ServedFleet implements AutoCloseable {
     private final Consumer<RuntimeException> onError;
 
     /**
-     * How to serve.
+     * Server options.
      *
-     * @param port 0 for one that is free
-     * @param token that every request must bear
-     * @param pace virtual seconds in one of the machine's, more than 0
+     * @param port 0 to pick a free port
+     * @param token the bearer token that requests must carry
+     * @param pace virtual seconds for each real second; must be positive
      */
     public record Options(int port, String token, double pace) {
         @Override
@@ -60,10 +61,10 @@ public final class ServedFleet implements AutoCloseable {
     }
 
     /**
-     * Begins to serve. From now on the simulation belongs to this object, until it is closed: see {@link #run}.
+     * Starts the server. Until it is closed, the simulation may be accessed only through {@link #run}.
      *
-     * @param onError hears of mistakes in the simulation
-     * @throws IOException if the port cannot be had
+     * @param onError receives exceptions thrown in the simulation
+     * @throws IOException if the port is not available
      */
     public ServedFleet(
             List<SimulatedCluster> clusters,
@@ -74,8 +75,8 @@ public final class ServedFleet implements AutoCloseable {
             throws IOException {
         token = options.token();
         this.onError = onError;
-        // Java reads this once, for its first server. By itself it closes every connection that is idle beside 200
-        // others, without a word to the client, whose next write then fails; 40 clusters need more.
+        // Java reads this property once, when it creates its first server. By default it keeps 200 idle connections and
+        // closes any others without notice, so that the client's next write fails. A fleet of 40 clusters needs more.
         System.getProperties().putIfAbsent("sun.net.httpserver.maxIdleConnections", Integer.toString(CONNECTIONS));
         server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), options.port()), CONNECTIONS);
@@ -84,7 +85,7 @@ public final class ServedFleet implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
         });
-        // once it stops, all connections are closed anyhow
+        // Tasks are rejected only after shutdown, when all connections are already closed.
         threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         server.setExecutor(threads);
         realTime = new RealTime(time, live, options.pace(), onError);
@@ -132,12 +133,12 @@ public final class ServedFleet implements AutoCloseable {
         return true;
     }
 
-    /** A path that nobody can guess: {@code kubectl} sends no token over plain HTTP. */
+    /** Returns an unguessable path prefix, which is needed because {@code kubectl} sends no token over plain HTTP. */
     private String secret() {
         return "/" + Hashes.sha256("path " + token).substring(0, 24);
     }
 
-    /** Address of a cluster's API server. */
+    /** Returns the URL of a cluster's API server. */
     public String url(String cluster) {
         return address() + "/" + cluster;
     }
@@ -147,17 +148,17 @@ public final class ServedFleet implements AutoCloseable {
         return "http://" + address.getAddress().getHostAddress() + ":" + address.getPort();
     }
 
-    /** A kubeconfig with a context for each cluster, named as it is. */
+    /** Returns a kubeconfig with one context for each cluster, named after the cluster. */
     public String kubeconfig() {
         return KubeconfigText.of(names, cluster -> address() + secret() + "/" + cluster, token);
     }
 
-    /** Does something to the simulation, at the moment it has come to. */
+    /** Runs a task in the simulation at the current virtual time. */
     public void run(Runnable task) {
         realTime.run(task);
     }
 
-    /** Ends all watches, and the server; waits a moment for the simulation to stand still. */
+    /** Ends all watches, waits briefly for the simulation to stop, and stops the server. */
     @Override
     public void close() {
         CompletableFuture<Void> still = new CompletableFuture<>();

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** Namespaces: a simulated cluster has every one that is named, and shows those that hold something. */
+/** Serves Namespace objects. In a simulated cluster every namespace exists, but a list returns only those in use. */
 final class ServedNamespaces {
     static final String PLURAL = "namespaces";
     private static final String PATH = "/api/v1/" + PLURAL;
@@ -21,7 +21,10 @@ final class ServedNamespaces {
 
     private ServedNamespaces() {}
 
-    /** The name that a path asks for, empty for all; no value if it is another path. */
+    /**
+     * Returns the namespace name in the path, an empty string for the list path, or an empty Optional for any other
+     * path.
+     */
     static Optional<String> asked(String path) {
         if (path.equals(PATH)) {
             return Optional.of("");

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** The answer to one request. Writing may block. */
+/** The response to one request. Writes may block. */
 final class ServedReply {
     private static final String JSON = "application/json";
 
@@ -17,7 +17,7 @@ final class ServedReply {
         this.exchange = exchange;
     }
 
-    /** An object, and that is all. */
+    /** Sends a JSON body and ends the response. */
     void send(int code, JsonNode body) throws IOException {
         byte[] bytes = WireTexts.bytes(body);
         exchange.getResponseHeaders().set("Content-Type", JSON);
@@ -26,7 +26,7 @@ final class ServedReply {
         exchange.close();
     }
 
-    /** A refusal; where the network is rehearsed to have failed, no answer at all. */
+    /** Sends an error status. For a simulated network failure, closes the connection without a response. */
     void refuse(KubeException failure) throws IOException {
         if (failure.status() == 0) {
             exchange.close();
@@ -44,27 +44,27 @@ final class ServedReply {
         exchange.close();
     }
 
-    /** Begins an answer of many lines. */
+    /** Starts a streaming response. */
     void begin() throws IOException {
         exchange.getResponseHeaders().set("Content-Type", JSON);
         exchange.sendResponseHeaders(200, 0);
         exchange.getResponseBody().flush();
     }
 
-    /** One line of it. */
+    /** Writes one JSON line to a streaming response. */
     void line(JsonNode event) throws IOException {
         exchange.getResponseBody().write(WireTexts.bytes(event));
         exchange.getResponseBody().write('\n');
         exchange.getResponseBody().flush();
     }
 
-    /** Some text of it. */
+    /** Writes text to a streaming response. */
     void text(String text) throws IOException {
         exchange.getResponseBody().write(text.getBytes(StandardCharsets.UTF_8));
         exchange.getResponseBody().flush();
     }
 
-    /** Ends the answer and, if nothing was sent, the connection. */
+    /** Ends the response. If nothing was sent, this also closes the connection. */
     void end() {
         exchange.close();
     }

@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /**
- * Objects as rows, as {@code kubectl get} asks for them. Columns and cells are those of
- * {@code pkg/printers/internalversion/printers.go} in Kubernetes; kinds that are rarely looked at have name and age.
+ * Converts objects to the Table format that {@code kubectl get} requests. Columns and cells follow
+ * {@code pkg/printers/internalversion/printers.go} in Kubernetes. Less common kinds have only name and age.
  */
 final class ServedTable {
     private static final String NONE = "<none>";
 
-    /** @param wide whether only {@code -o wide} shows it */
+    /** @param wide whether the column is shown only with {@code -o wide} */
     private record Column(String name, boolean wide, Function<JsonNode, Object> cell) {
         static Column of(String name, Function<JsonNode, Object> cell) {
             return new Column(name, false, cell);
@@ -35,7 +35,7 @@ final class ServedTable {
             Column.wide("Images", object -> containers(object, "image")),
             Column.wide("Selector", object -> labels(object.at("/spec/selector/matchLabels"))));
 
-    /** Between name and age, and after it. */
+    /** The columns specific to each kind. Regular columns go between name and age, and wide columns after age. */
     private static final Map<String, List<Column>> COLUMNS = Map.of(
             "Deployment",
                     List.of(
@@ -76,17 +76,16 @@ final class ServedTable {
 
     private ServedTable() {}
 
-    /** Whether the client wants a table rather than the objects. */
+    /** Whether the Accept header requests a Table instead of plain objects. */
     static boolean isWanted(String accept) {
         return accept != null && accept.contains("as=Table") && (accept.contains("v=v1;") || accept.contains("v=v1,"));
     }
 
     /**
-     * A table of an object, or of a list.
+     * Converts an object or a list to a Table.
      *
-     * @param kind of the objects
-     * @param now by the clock of the cluster
-     * @param whole whether rows have the whole objects, and not only their metadata
+     * @param now the cluster's current time
+     * @param whole whether rows include the full objects instead of only their metadata
      */
     static ObjectNode of(String kind, JsonNode answer, Instant now, boolean whole) {
         List<Column> columns = columns(kind, now);
@@ -190,7 +189,7 @@ final class ServedTable {
                 .sum();
     }
 
-    /** The phase, or why a container does not run; the last container that says so counts. */
+    /** Returns the pod's phase, or the reason why a container is not running. The last container with a reason wins. */
     private static String status(JsonNode pod) {
         if (pod.at("/metadata").hasNonNull("deletionTimestamp")) {
             return "Terminating";
@@ -205,7 +204,7 @@ final class ServedTable {
         return status;
     }
 
-    /** As {@code HumanDuration} in {@code apimachinery/pkg/util/duration} writes it. */
+    /** Formats the age like {@code HumanDuration} in {@code apimachinery/pkg/util/duration}. */
     private static String age(JsonNode object, Instant now) {
         String created = object.at("/metadata/creationTimestamp").asText();
         if (created.isEmpty()) {

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.concurrent.Executor;
 
 /**
- * An answer that goes on until somebody ends it, written apart from the simulation's thread, so that a slow reader
- * holds up only itself.
+ * A streaming response that stays open until either side ends it. It is written off the simulation thread, so that a
+ * slow client delays only itself.
  */
 abstract class WatchFeed {
     private final ServedReply reply;
@@ -16,20 +16,20 @@ abstract class WatchFeed {
     private Watch source = () -> {};
     private boolean over;
 
-    /** @param writing where writing may block */
+    /** @param writing an executor on which writes may block */
     WatchFeed(ServedReply reply, RealTime time, Executor writing) {
         this.reply = reply;
         this.time = time;
-        // what fails to be written is handled where it is written
+        // I/O errors are handled in write().
         this.writing = new SerialExecutor(writing, e -> reply.end());
     }
 
-    /** Writes something. */
+    /** A write to the response. */
     interface Writing {
         void write(ServedReply reply) throws IOException;
     }
 
-    /** What feeds it; called in the simulation. */
+    /** Sets the watch that feeds this response. Must be called on the simulation thread. */
     final void from(Watch newSource) {
         source = newSource;
         if (over) {
@@ -37,7 +37,7 @@ abstract class WatchFeed {
         }
     }
 
-    /** Its time is over, or the server stops; called in the simulation. */
+    /** Ends the response after a timeout or when the server stops. Must be called on the simulation thread. */
     final void end() {
         if (!over) {
             over = true;
@@ -47,7 +47,7 @@ abstract class WatchFeed {
         }
     }
 
-    /** It has ended; told once. */
+    /** Called once when the response has ended. */
     void ended() {}
 
     final void write(Writing what) {
@@ -58,7 +58,7 @@ abstract class WatchFeed {
             try {
                 what.write(reply);
             } catch (IOException e) {
-                // whoever read has gone
+                // The client has disconnected.
                 time.run(this::end);
             }
         });

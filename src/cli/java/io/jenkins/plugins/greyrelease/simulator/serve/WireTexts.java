@@ -14,13 +14,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** What travels over HTTP, as the real server writes it. */
+/** Builds and parses JSON bodies in the format of the real API server. */
 final class WireTexts {
     private static final JsonMapper MAPPER = PlainJson.MAPPER;
 
     private WireTexts() {}
 
-    /** @throws IllegalArgumentException if it is no JSON object */
+    /** @throws IllegalArgumentException if the body is not a JSON object */
     static ObjectNode object(byte[] body) {
         try {
             if (MAPPER.readTree(body) instanceof ObjectNode object) {
@@ -32,7 +32,7 @@ final class WireTexts {
         throw new IllegalArgumentException("the body is no JSON object");
     }
 
-    /** The fields that come twice. */
+    /** Returns a message for each duplicate field. */
     static List<String> duplicates(byte[] body) {
         try {
             return DuplicateFields.of(body);
@@ -58,8 +58,8 @@ final class WireTexts {
     }
 
     /**
-     * The items of a list do not say what they are, as on the real server; custom resources do. A list of what is
-     * stored nowhere has no version: metrics-server writes {@code "metadata": {}}.
+     * Builds a list response. As on the real server, items omit kind and apiVersion unless they are custom resources. A
+     * list of objects that are not stored has no resourceVersion: metrics-server writes {@code "metadata": {}}.
      */
     static ObjectNode list(Kind<?> kind, Listing<?> listing) {
         ObjectNode list = empty().put("kind", kind.kind() + "List").put("apiVersion", kind.apiVersion());

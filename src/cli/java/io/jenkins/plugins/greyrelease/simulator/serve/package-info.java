@@ -1,2 +1,2 @@
-/** Simulated clusters served over HTTP, in the time of the machine: a Kubernetes API as far as releases use it. */
+/** Serves simulated clusters over HTTP in real time, with the parts of the Kubernetes API that releases use. */
 package io.jenkins.plugins.greyrelease.simulator.serve;

@@ -19,9 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * A network with a few sites on it, as a client that reaches them and nothing else.
+ * An in-process HTTP client that can reach only the simulated sites registered with it.
  *
- * <p>Thread-safe as far as the sites are; answers come on the scheduler's threads.
+ * <p>Thread-safe if the sites are. Responses complete on the scheduler's threads.
  */
 public final class FakeNetwork extends AsyncClient {
     private static final Speed SPEED = new Speed(Duration.ofMillis(20), 10_000_000);
@@ -29,16 +29,15 @@ public final class FakeNetwork extends AsyncClient {
     private final Scheduler scheduler;
     private final Map<String, Function<HttpCall, HttpReply>> sites = new TreeMap<>();
 
-    /** A network without sites. */
     public FakeNetwork(Scheduler scheduler) {
         this.scheduler = scheduler;
     }
 
     /**
-     * Puts a site there.
+     * Registers a site.
      *
      * @param url scheme, host and port
-     * @param site answers each call; {@link HttpReply#BROKEN} breaks the connection
+     * @param site handles each request; returning {@link HttpReply#BROKEN} breaks the connection
      */
     public synchronized FakeNetwork with(String url, Function<HttpCall, HttpReply> site) {
         sites.put(url, site);

@@ -6,7 +6,7 @@ import java.util.List;
 /** The pods whose requests the simulated metric servers count. */
 @FunctionalInterface
 public interface MonitoredPods {
-    /** @param namespace null: all namespaces */
+    /** @param namespace null for all namespaces */
     List<Pod> in(String namespace);
 
     /** See {@link PodLoads}. */
@@ -14,7 +14,7 @@ public interface MonitoredPods {
         return 1;
     }
 
-    /** The value of the cluster label in the pod's series; empty: the series have no such label. */
+    /** The value of the cluster label in the pod's series, or empty if the series have no such label. */
     default String cluster(Pod pod) {
         return "";
     }

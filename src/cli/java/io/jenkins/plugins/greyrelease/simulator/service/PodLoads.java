@@ -17,13 +17,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How many requests each pod of a simulated cluster gets, relative to a pod outside a traffic release. During a traffic
- * release, the requests of the app are divided by the weights of its routes.
+ * Computes the request load of each pod in a simulated cluster, relative to a pod outside a traffic release. During a
+ * traffic release, the app's requests are divided by the weights of its routes.
  *
- * <p>Threads: that of the simulation only.
+ * <p>Must be used only on the simulation thread.
  */
 public final class PodLoads {
-    /** The least load of a pod that a rule for a header, a cookie or a query parameter leads to. */
+    /** The minimum load of a pod that is the target of a header, cookie or query parameter rule. */
     private static final double MATCHED = 0.1;
 
     private static final String RELEASE = "grey-release/release";
@@ -45,7 +45,7 @@ public final class PodLoads {
         this.time = time;
     }
 
-    /** The load of a pod now. */
+    /** Returns the pod's current load. */
     public double of(Pod pod) {
         if (!computedAt.equals(time.elapsed())) {
             computedAt = time.elapsed();

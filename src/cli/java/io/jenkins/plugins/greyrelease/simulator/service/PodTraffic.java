@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /** The requests of simulated pods: {@link #RATE} per second, multiplied by the load of the pod. Thread-safe. */
 final class PodTraffic {
-    /** Requests that a pod answers in a second. */
+    /** Requests per second that each pod serves. */
     static final int RATE = 10;
 
     private static final double ERRORS = 0.05;
@@ -29,16 +29,14 @@ final class PodTraffic {
 
     private volatile boolean errors;
 
-    /**
-     * @param newImages images whose pods may answer with errors
-     */
+    /** @param newImages the images whose pods may return errors */
     PodTraffic(Scheduler time, MonitoredPods pods, Set<String> newImages) {
         this.time = time;
         this.pods = pods;
         this.newImages = Set.copyOf(newImages);
     }
 
-    /** Whether a share of {@link #ERRORS} of the new version's answers are errors. */
+    /** Sets whether the new version fails a fraction ({@link #ERRORS}) of its requests. */
     void errors(boolean are) {
         errors = are;
     }
@@ -49,9 +47,9 @@ final class PodTraffic {
     }
 
     /**
-     * The pods whose whole names match.
+     * Returns the pods whose full name matches the regular expression.
      *
-     * @param namespace null: all
+     * @param namespace null for all namespaces
      */
     List<Pod> pods(String namespace, String names) {
         Pattern pattern = Pattern.compile(names);
@@ -60,7 +58,10 @@ final class PodTraffic {
                 .toList();
     }
 
-    /** The requests of a pod between two times. The pod's present load applies since the previous call. */
+    /**
+     * Returns the number of requests that a pod served between two times. The pod's current load is assumed to have
+     * applied since the previous call.
+     */
     synchronized long requests(Pod pod, Instant from, Instant to) {
         NavigableMap<Instant, Double> history = totals.computeIfAbsent(
                 pod.getMetadata().getName(),
@@ -92,7 +93,7 @@ final class PodTraffic {
         return pods.cluster(pod);
     }
 
-    /** What share of its answers are errors. */
+    /** Returns the fraction of the pod's requests that fail. */
     double errors(Pod pod) {
         String image = pod.getSpec().getContainers().get(0).getImage();
         return errors && newImages.contains(image) ? ERRORS : 0;

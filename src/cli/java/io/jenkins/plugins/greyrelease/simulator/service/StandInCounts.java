@@ -7,7 +7,7 @@ import io.jenkins.plugins.greyrelease.simulator.registry.HttpCall;
 import io.jenkins.plugins.greyrelease.simulator.registry.HttpReply;
 import java.time.Instant;
 
-/** A server of one's own that tells counts in the form of {@code docs/gates.md}. */
+/** A fake custom metrics endpoint that returns request counts in the format described in {@code docs/gates.md}. */
 final class StandInCounts {
     private final PodTraffic traffic;
 
@@ -15,7 +15,6 @@ final class StandInCounts {
         this.traffic = traffic;
     }
 
-    /** Answers a call. */
     HttpReply handle(HttpCall call) {
         ObjectNode answer = Json.createObjectNode();
         ObjectNode pods = answer.putObject("pods");

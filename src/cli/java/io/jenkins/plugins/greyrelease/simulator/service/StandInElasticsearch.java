@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Elasticsearch with a document of Filebeat for each request. It answers {@code _field_caps} and the search that
- * {@code metricGate} sends, in the form in which OpenSearch 2.19 answered them here; Elasticsearch's documentation has
- * the same ("Field capabilities", "Terms aggregation").
+ * A fake Elasticsearch with one Filebeat document for each request. It supports {@code _field_caps} and the search that
+ * {@code metricGate} sends. Responses have the format observed with OpenSearch 2.19, which matches Elasticsearch's
+ * documentation ("Field capabilities", "Terms aggregation").
  */
 final class StandInElasticsearch {
     private static final Pattern CHOSEN =
@@ -27,12 +27,11 @@ final class StandInElasticsearch {
         this.traffic = traffic;
     }
 
-    /** Answers a call. */
     HttpReply handle(HttpCall call) {
         return call.path().endsWith("/_field_caps") ? fields(call) : search(call.json());
     }
 
-    /** The index has every field that a query may count by. */
+    /** Reports every requested field as present and aggregatable. */
     private static HttpReply fields(HttpCall call) {
         ObjectNode answer = Json.createObjectNode();
         answer.putArray("indices").add("filebeat-1");

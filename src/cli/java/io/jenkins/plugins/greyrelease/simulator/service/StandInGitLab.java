@@ -21,9 +21,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * A GitLab, as far as releases tell it something. What it takes and refuses is what GitLab's own code does: {@code
- * lib/api/deployments.rb}, {@code lib/api/notes.rb}, {@code app/models/deployment.rb}, {@code
- * app/services/ci/create_commit_status_service.rb}.
+ * A fake GitLab with the API that releases report to. It accepts and rejects requests as GitLab's own code does:
+ * {@code lib/api/deployments.rb}, {@code lib/api/notes.rb}, {@code app/models/deployment.rb},
+ * {@code app/services/ci/create_commit_status_service.rb}.
  *
  * <p>Thread-safe.
  */
@@ -35,29 +35,29 @@ public final class StandInGitLab {
     private boolean obliging;
     private boolean down;
 
-    /** It has every project and commit that it is asked for, each commit in an open merge request. */
+    /** Creates requested projects and commits on demand, each commit with an open merge request. */
     public synchronized StandInGitLab obliging() {
         obliging = true;
         return this;
     }
 
-    /** Only whoever has this token gets in. */
+    /** Requires this token on every request. */
     public synchronized StandInGitLab with(String onlyToken) {
         token = Optional.of(onlyToken);
         return this;
     }
 
-    /** A project of its own. */
+    /** Returns the project, and creates it if necessary. */
     public synchronized StandInProject project(String path) {
         return projects.computeIfAbsent(path, name -> new StandInProject());
     }
 
-    /** Whether it shows a page that it is busy. */
+    /** Sets whether every request gets GitLab's 502 error page. */
     public synchronized void down(boolean is) {
         down = is;
     }
 
-    /** What people see of each project that was told something. */
+    /** Describes the visible state of each project that has received a commit status. */
     public synchronized List<String> words() {
         return projects.entrySet().stream()
                 .filter(each -> each.getValue().isTold())
@@ -66,7 +66,6 @@ public final class StandInGitLab {
                 .toList();
     }
 
-    /** Answers one call. */
     public synchronized HttpReply handle(HttpCall call) {
         if (down) {
             byte[] page = "<html><title>GitLab is not responding (502)</title></html>".getBytes(StandardCharsets.UTF_8);
@@ -113,13 +112,13 @@ public final class StandInGitLab {
         return HttpReply.json(status, JsonNodeFactory.instance.objectNode().put("message", message));
     }
 
-    /** A project of a {@link StandInGitLab}, whose lock guards what it is asked over HTTP. */
+    /** A project of a {@link StandInGitLab}. Access over HTTP is guarded by the lock of that server. */
     public static final class StandInProject {
-        /** Ids of commits by the names of their branches. */
+        /** Commit IDs by branch name. */
         private final Map<String, String> branches = new LinkedHashMap<>();
 
         private final List<MergeRequest> requests = new ArrayList<>();
-        /** Merge request and number of each comment that only somebody else may change. */
+        /** The comments of other users, which the client may not edit, as "merge request/comment number". */
         private final Set<String> foreign = new TreeSet<>();
 
         private final Map<String, String> statuses = new TreeMap<>();
@@ -130,40 +129,40 @@ public final class StandInGitLab {
 
         private record Deployment(String environment, String sha, String ref, String status) {}
 
-        /** A branch that ends in this commit. */
+        /** Adds a branch whose head is the given commit. */
         public StandInProject branch(String name, String commit) {
             branches.put(name, commit);
             return this;
         }
 
         /**
-         * A merge request whose last commit is this.
+         * Adds a merge request whose head is the given commit.
          *
          * @param state opened, merged or closed
-         * @return its number
+         * @return the number of the merge request
          */
         public long request(String commit, String source, String target, String state) {
             requests.add(new MergeRequest(requests.size() + 1L, commit, source, target, state, new ArrayList<>()));
             return requests.size();
         }
 
-        /** The comments on a merge request, the oldest first. */
+        /** Returns the comments on a merge request, oldest first. */
         public List<String> notes(long request) {
             return requests.get((int) request - 1).notes();
         }
 
-        /** Somebody else comments on a merge request. */
+        /** Adds another user's comment to a merge request. */
         public void note(long request, String text) {
             notes(request).add(text);
             foreign.add(request + "/" + notes(request).size());
         }
 
-        /** The state of each status of a commit, by its name. */
+        /** Returns the state of each commit status, by name. */
         public Map<String, String> statuses() {
             return Map.copyOf(statuses);
         }
 
-        /** Environment and status of each deployment, in the order they were begun. */
+        /** Returns the environment and status of each deployment, in order of creation. */
         public List<String> deployments() {
             return deployments.stream()
                     .map(each -> each.environment() + " " + each.status())
@@ -171,8 +170,9 @@ public final class StandInGitLab {
         }
 
         /**
-         * Where a merge request shows that it runs: in environments that had a deployment of its source branch, or of
-         * its target branch, and whose last good one has its commit ({@code MergeRequest#environments_for}).
+         * Returns the environments that a merge request shows as running it. Such an environment has had a deployment
+         * of the source or target branch, and its last successful deployment has the merge request's commit
+         * ({@code MergeRequest#environments_for}).
          */
         public List<String> runsIn(long request) {
             MergeRequest shown = requests.get((int) request - 1);
@@ -286,7 +286,7 @@ public final class StandInGitLab {
             return shown(201, deployments.size());
         }
 
-        /** A deployment never begins again, and does not become what it is. */
+        /** Updates a deployment. A transition back to running, or to the current status, is rejected. */
         private HttpReply redeploy(int id, JsonNode sent) {
             Deployment before = deployments.get(id - 1);
             String status = sent.path("status").asText();

@@ -18,19 +18,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A Jira, as far as change tickets ask it: Cloud or Data Center, with a workflow of a few statuses in which each may
- * follow the one before it.
+ * A fake Jira Cloud or Data Center with the API that change tickets use. Its workflow is a short linear sequence of
+ * statuses.
  *
  * <p>Thread-safe.
  */
 public final class StandInJira {
-    /** Whom the plugin logs in as. */
+    /** The user that the plugin authenticates as. */
     private static final String OWN = "robot";
 
-    /** Cloud's search finds what was written a while before: Atlassian's "Search and reconcile". */
+    /** Jira Cloud's search sees a write only after a delay. See Atlassian's "Search and reconcile". */
     private static final Duration INDEXING = Duration.ofMinutes(1);
 
-    /** Where people find it. */
+    /** The base URL of the web UI. */
     private static final String SITE = "https://corp.atlassian.net";
 
     private static final String GATEWAY = "/ex/jira/[0-9a-f-]+";
@@ -39,7 +39,7 @@ public final class StandInJira {
     private final Scheduler time;
     private final Map<String, StandInTicket> issues = new LinkedHashMap<>();
     private final Map<String, JsonNode> made = new LinkedHashMap<>();
-    /** From keys that once were. */
+    /** The current keys of moved tickets, by former key. */
     private final Map<String, String> moved = new LinkedHashMap<>();
 
     private final List<String> required = new ArrayList<>();
@@ -55,8 +55,8 @@ public final class StandInJira {
     private int mails;
 
     /**
-     * @param cloud whether it is Atlassian's own
-     * @param time its clock
+     * @param cloud true for Jira Cloud, false for Data Center
+     * @param time the server's clock
      */
     public StandInJira(boolean cloud, Scheduler time) {
         this.cloud = cloud;
@@ -64,41 +64,40 @@ public final class StandInJira {
     }
 
     /**
-     * Who asks has the token of a service account, which Atlassian takes at its gateway alone: "401 Unauthorized error
-     * when service account accesses Jira or Confluence API", support.atlassian.com.
+     * Simulates a service account token, which Atlassian accepts only at its API gateway. See "401 Unauthorized error
+     * when service account accesses Jira or Confluence API" on support.atlassian.com.
      */
     public synchronized StandInJira scoped() {
         scoped = true;
         return this;
     }
 
-    /** It has every ticket that it is asked for, each of them approved. */
+    /** Creates requested tickets on demand, with status Approved. */
     public synchronized StandInJira obliging() {
         obliging = true;
         return this;
     }
 
-    /** A ticket; one that is there gets this status. */
+    /** Creates a ticket with this status, or sets the status of an existing ticket. */
     public synchronized StandInJira has(String key, String status) {
         issues.computeIfAbsent(key, name -> new StandInTicket(name, status)).status(status);
         return this;
     }
 
-    /** Deletes a ticket. */
     public synchronized void delete(String key) {
         issues.remove(key);
     }
 
-    /** Moves a ticket: from now on it has another key, and the old one leads to it. */
+    /** Moves a ticket to a new key. The old key still resolves to the ticket. */
     public synchronized void move(String from, String to) {
         issues.put(to, issues.remove(from).renamed(to));
         moved.put(from, to);
     }
 
     /**
-     * Somebody brings a ticket to a status; where it has that, they move it away first.
+     * Transitions a ticket as the given user. If the ticket already has the status, it is first reset to Open.
      *
-     * @param who logs in as that; the e-mail address is {@code who@corp.example}
+     * @param who the user name; the e-mail address is {@code who@corp.example}
      */
     public synchronized void moves(String key, String who, String status) {
         StandInTicket issue = issue(key).orElseThrow(() -> new IllegalArgumentException("there is no ticket " + key));
@@ -108,7 +107,7 @@ public final class StandInJira {
         issue.moves(user(who), status, now());
     }
 
-    /** How far its clock is ahead of that of the machine. */
+    /** Sets how far the server's clock is ahead of the local clock. */
     public synchronized void ahead(Duration by) {
         ahead = by;
     }
@@ -117,7 +116,7 @@ public final class StandInJira {
         return time.now().plus(ahead);
     }
 
-    /** Cloud keeps names for itself, Data Center has no account ids. */
+    /** Jira Cloud does not reveal user names, and Data Center has no account IDs. */
     private ObjectNode user(String who) {
         ObjectNode user = object().put("displayName", who.toUpperCase(Locale.ROOT));
         user.put("emailAddress", who + "@corp.example");
@@ -126,42 +125,42 @@ public final class StandInJira {
                 : user.put("key", who).put("name", who);
     }
 
-    /** A field that every new ticket must have. */
+    /** Makes a field mandatory for new tickets. */
     public synchronized void require(String field) {
         required.add(field);
     }
 
-    /** Whoever closes a ticket has to say how it was resolved. */
+    /** Requires a resolution when a ticket is closed. */
     public synchronized void requireResolution() {
         resolved = true;
     }
 
-    /** New tickets take no labels. */
+    /** Rejects labels on new tickets. */
     public synchronized void refuseLabels() {
         unlabelled = true;
     }
 
-    /** Whether it shows a page that it is in maintenance. */
+    /** Sets whether every request gets the maintenance page. */
     public synchronized void down(boolean is) {
         down = is;
     }
 
-    /** What status every ticket has, whatever it was; empty: its own. */
+    /** Overrides the status of every ticket. Empty disables the override. */
     public synchronized void all(Optional<String> status) {
         all = status;
     }
 
-    /** Refuses the next requests with 429 and 30 seconds to wait. */
+    /** Rejects the next requests with 429 and a {@code Retry-After} of 30 seconds. */
     public synchronized void refuse(int times) {
         tooMany = times;
     }
 
-    /** The comments of a ticket, as they were written. */
+    /** Returns the comments of a ticket, unmodified. */
     public synchronized List<JsonNode> comments(String key) {
         return issues.get(key).comments();
     }
 
-    /** How each ticket that has a comment stands, and what that says. */
+    /** Describes the status and comments of each ticket that has comments. */
     public synchronized List<String> words() {
         return issues.values().stream()
                 .filter(each -> !each.comments().isEmpty())
@@ -169,27 +168,25 @@ public final class StandInJira {
                 .toList();
     }
 
-    /** What a ticket was created with. */
+    /** Returns the fields that a ticket was created with. */
     public synchronized JsonNode fields(String key) {
         return made.get(key);
     }
 
-    /** The keys of all tickets. */
     public synchronized List<String> keys() {
         return List.copyOf(issues.keySet());
     }
 
-    /** How many requests have changed anything. */
+    /** Returns the number of write requests. */
     public synchronized int writes() {
         return writes;
     }
 
-    /** How often the watchers of a ticket got mail about a comment. */
+    /** Returns how many comments triggered an e-mail to watchers. */
     public synchronized int mails() {
         return mails;
     }
 
-    /** Answers one call. */
     public synchronized HttpReply handle(HttpCall call) {
         if (down) {
             byte[] page =
@@ -302,7 +299,7 @@ public final class StandInJira {
         return HttpReply.json(201, object().put("id", "1").put("key", key));
     }
 
-    /** Some of those that every Jira has, and two that somebody has added. */
+    /** Returns a few system fields and two custom fields. */
     private static ArrayNode fields() {
         ArrayNode all = JsonNodeFactory.instance.arrayNode();
         all.addObject().put("id", "description").putObject("schema").put("system", "description");

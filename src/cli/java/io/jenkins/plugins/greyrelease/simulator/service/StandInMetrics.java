@@ -7,18 +7,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Servers that have counted the requests of simulated pods, one of each kind. All tell the same. Thread-safe. */
+/**
+ * Fake metrics servers, one of each supported kind. All report the same request counts for simulated pods. Thread-safe.
+ */
 public final class StandInMetrics {
-    /** Requests that a pod answers in a second. */
+    /** Requests per second that each pod serves. */
     public static final int RATE = PodTraffic.RATE;
 
     private final PodTraffic traffic;
     private final Map<String, Function<HttpCall, HttpReply>> sites;
     private volatile boolean down;
 
-    /**
-     * @param newImages images whose pods may answer with errors
-     */
+    /** @param newImages the images whose pods may return errors */
     public StandInMetrics(Scheduler time, MonitoredPods pods, Set<String> newImages) {
         this.traffic = new PodTraffic(time, pods, newImages);
         this.sites = Map.of(
@@ -28,22 +28,22 @@ public final class StandInMetrics {
                 "http", new StandInCounts(traffic)::handle);
     }
 
-    /** Kinds of servers that there are, by the names of their sources. */
+    /** Returns the available kinds of server, by metric source name. */
     public Set<String> kinds() {
         return sites.keySet();
     }
 
-    /** Whether they are out of order. */
+    /** Sets whether all servers respond with 503. */
     public void down(boolean are) {
         down = are;
     }
 
-    /** Whether a twentieth of the new version's answers are errors. */
+    /** Sets whether 5% of the new version's requests fail. */
     public void errors(boolean are) {
         traffic.errors(are);
     }
 
-    /** The server of this kind. */
+    /** Returns the request handler for a kind of server. */
     public Function<HttpCall, HttpReply> site(String kind) {
         Function<HttpCall, HttpReply> site = sites.get(kind);
         return call -> down ? HttpReply.of(503) : site.apply(call);

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A Prometheus server. It answers queries as {@code metricGate} and {@code capacityAdvice} send them, in the form of
- * Prometheus' documentation ("Querying basics, HTTP API").
+ * A fake Prometheus server. It supports the queries that {@code metricGate} and {@code capacityAdvice} send, and
+ * responds in the documented format ("Querying basics, HTTP API").
  */
 final class StandInPrometheus {
     /** One counter of a gate's query. Any metric and label names are accepted. */
@@ -34,7 +34,6 @@ final class StandInPrometheus {
         this.usage = new StandInUsage(traffic);
     }
 
-    /** Answers a call. */
     HttpReply handle(HttpCall call) {
         if (StandInUsage.isAbout(call.query().getOrDefault("query", ""))) {
             return usage.handle(call);
@@ -62,7 +61,7 @@ final class StandInPrometheus {
         String expression = counter.group("expression");
         keys(expression).forEach((pod, key) -> {
             double errors = traffic.errors(pod);
-            // A histogram bucket has the requests without an error.
+            // A histogram bucket counts the requests that did not fail.
             double share = counter.group("name").equals("all") ? 1 : expression.contains("le=~") ? 1 - errors : errors;
             double value = traffic.requests(pod, Instant.EPOCH, traffic.now()) * share;
             if (value > 0) {

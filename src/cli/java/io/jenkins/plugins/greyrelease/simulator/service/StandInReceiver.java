@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Receives notifications, as a receiver should: it refuses what is not signed or is older than a quarter of an hour,
- * and passes over what it has had.
+ * A fake notification receiver that follows the recommended practice. It rejects requests that are unsigned or older
+ * than 15 minutes, and ignores duplicates.
  *
  * <p>Thread-safe.
  */
@@ -27,29 +27,28 @@ public final class StandInReceiver {
     private boolean down;
     private int refused;
 
-    /** @param note hears of everything that arrives: who was told, and what */
+    /** @param note receives a line with the recipient and text of each accepted notification */
     public StandInReceiver(String secret, Scheduler scheduler, Consumer<String> note) {
         this.secret = secret;
         this.scheduler = scheduler;
         this.note = note;
     }
 
-    /** Whether it answers 503. */
+    /** Sets whether the receiver responds with 503. */
     public synchronized void down(boolean is) {
         down = is;
     }
 
-    /** Path and id of all that was taken, in the order it came. */
+    /** Returns the path and ID of each accepted notification, in order of arrival. */
     public synchronized List<String> taken() {
         return List.copyOf(ids);
     }
 
-    /** How many requests were not signed as they must be. */
+    /** Returns the number of requests rejected for an invalid or expired signature. */
     public synchronized int refused() {
         return refused;
     }
 
-    /** Answers one call. */
     public synchronized HttpReply handle(HttpCall call) {
         if (down) {
             return HttpReply.of(503);

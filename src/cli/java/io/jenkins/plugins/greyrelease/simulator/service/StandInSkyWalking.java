@@ -19,10 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * SkyWalking in a data centre whose clocks are eight hours ahead. It knows every app as a service of its own name,
- * whose agents have names of their own. Answers have the form of {@code metadata-v2.graphqls} and
- * {@code metrics-v3.graphqls} in apache/skywalking-query-protocol, and the values that {@code CPMMetrics} and
- * {@code PercentMetrics} in apache/skywalking calculate.
+ * A fake SkyWalking server in time zone UTC+8. Each app is a service of the same name, and agent names differ from pod
+ * names. Responses follow {@code metadata-v2.graphqls} and {@code metrics-v3.graphqls} in
+ * apache/skywalking-query-protocol. Values are calculated as by {@code CPMMetrics} and {@code PercentMetrics} in
+ * apache/skywalking.
  */
 final class StandInSkyWalking {
     private static final ZoneOffset ZONE = ZoneOffset.ofHours(8);
@@ -38,7 +38,6 @@ final class StandInSkyWalking {
         this.traffic = traffic;
     }
 
-    /** Answers a call. */
     HttpReply handle(HttpCall call) {
         String query;
         try {
@@ -84,7 +83,7 @@ final class StandInSkyWalking {
                 .toList();
     }
 
-    /** Agents are called after the Deployment. */
+    /** Agents use the name of the Deployment as their service name. */
     private static String app(Pod pod) {
         return pod.getMetadata().getName().replaceFirst("(-.....)?-[^-]+-[^-]+$", "");
     }

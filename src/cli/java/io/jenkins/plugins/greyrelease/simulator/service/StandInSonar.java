@@ -24,8 +24,8 @@ import org.sonarqube.ws.Qualitygates.ProjectStatusResponse.ProjectStatus;
 import org.sonarqube.ws.Qualitygates.ProjectStatusResponse.Status;
 
 /**
- * A SonarQube, as far as gates ask it: its version, tasks that take their time, and the gates that come of them. What
- * it refuses, it refuses in SonarQube's words.
+ * A fake SonarQube with the API that quality gates use: the server version, background tasks that take time, and the
+ * resulting gates. Error messages match SonarQube's.
  *
  * <p>Thread-safe.
  */
@@ -37,7 +37,7 @@ public final class StandInSonar {
 
     private final Scheduler scheduler;
     private final Map<String, Analysed> tasks = new TreeMap<>();
-    /** By project, or project and branch. */
+    /** Keyed by project, or by project and branch. */
     private final Map<String, ProjectStatus> gates = new TreeMap<>();
 
     private final Faults faults = new Faults();
@@ -51,7 +51,7 @@ public final class StandInSonar {
         }
     }
 
-    /** What it does beside the truth; nothing at first. */
+    /** Injected faults. Initially there are none. */
     public static final class Faults {
         private String version = "2025.1.0.102418";
         private boolean stuck;
@@ -62,65 +62,63 @@ public final class StandInSonar {
 
         private Faults() {}
 
-        /** Another version of it. */
+        /** Sets the version that the server reports. */
         public Faults version(String other) {
             version = other;
             return this;
         }
 
-        /** Whether no task ever begins. */
+        /** Sets whether tasks stay pending forever. */
         public Faults stuck(boolean is) {
             stuck = is;
             return this;
         }
 
-        /** Whether it shows a page that it is in maintenance. */
+        /** Sets whether every request gets the maintenance page. */
         public Faults down(boolean is) {
             down = is;
             return this;
         }
 
-        /** What all gates are, whatever was analysed; empty: what they are. */
+        /** Overrides the status of every gate. Empty disables the override. */
         public Faults gates(Optional<Status> status) {
             all = status;
             return this;
         }
 
-        /** How many of the next questions about projects are refused for lack of permission. */
+        /** Rejects the next requests about projects with 403. */
         public Faults forbid(int times) {
             forbidden = times;
             return this;
         }
 
-        /** How many requests have come. */
+        /** Returns the number of requests received. */
         public int requests() {
             return requests;
         }
     }
 
-    /** One without projects. */
     public StandInSonar(Scheduler scheduler) {
         this.scheduler = scheduler;
     }
 
-    /** It knows every project and task that it is asked for, each of them good. */
+    /** Treats every requested project and task as existing and passing. */
     public synchronized StandInSonar obliging() {
         obliging = true;
         return this;
     }
 
-    /** Only who has this token gets an answer. */
+    /** Requires this token on every request. */
     public synchronized StandInSonar with(String onlyToken) {
         token = Optional.of(onlyToken);
         return this;
     }
 
-    /** What it does beside the truth. */
     public Faults faults() {
         return faults;
     }
 
-    /** A condition that was looked at. */
+    /** Creates an evaluated gate condition. */
     public static Condition condition(String metric, Status status, String actual, String threshold) {
         return Condition.newBuilder()
                 .setMetricKey(metric)
@@ -131,28 +129,28 @@ public final class StandInSonar {
                 .build();
     }
 
-    /** The main branch of a project as it stands. */
+    /** Sets the current gate of a project's main branch. */
     public synchronized void stands(String project, Status status, Condition... conditions) {
         gates.put(place(project, "", ""), gate(status, conditions));
     }
 
     /**
-     * A scanner sends its report: the task waits 5 seconds, takes 20, and is good.
+     * Simulates a scanner submitting its report. The task is queued for 5 seconds, runs for 20 and succeeds.
      *
-     * @param branch empty: none is named
-     * @param pullRequest empty: it is none
-     * @return the task's id
+     * @param branch empty if the scanner specifies no branch
+     * @param pullRequest empty if this is not a pull request analysis
+     * @return the task ID
      */
     public String analyse(String project, String branch, String pullRequest, Status gate, Condition... conditions) {
         return submit(project, branch, pullRequest, Ce.TaskStatus.SUCCESS, gate(gate, conditions));
     }
 
-    /** As above, with a task that ends otherwise. */
+    /** Submits a report whose task ends with the given status. */
     public String analyse(String project, Ce.TaskStatus end) {
         return analyse(project, "", end);
     }
 
-    /** As above, of a branch. */
+    /** Submits a report for a branch whose task ends with the given status. */
     public String analyse(String project, String branch, Ce.TaskStatus end) {
         return submit(project, branch, "", end, gate(Status.NONE));
     }
@@ -175,7 +173,6 @@ public final class StandInSonar {
         return project + "\n" + (branch.equals(MAIN) ? "" : branch) + "\n" + pullRequest;
     }
 
-    /** Answers one call. */
     public synchronized HttpReply handle(HttpCall call) {
         faults.requests++;
         if (faults.down) {
@@ -264,7 +261,10 @@ public final class StandInSonar {
         return age.compareTo(QUEUED.plus(ANALYSES)) < 0 ? Ce.TaskStatus.IN_PROGRESS : task.end;
     }
 
-    /** As its {@code ComponentAction}: a task that has ended is no longer in the queue, but the last one is told. */
+    /**
+     * Follows SonarQube's {@code ComponentAction}: finished tasks leave the queue, and only the last of them is
+     * returned.
+     */
     private HttpReply component(String project) {
         if (!knows(project)) {
             return refusal(404, "Component key '" + project + "' not found");

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/** A ticket of a {@link StandInJira}, whose lock guards it. */
+/** A ticket of a {@link StandInJira}, guarded by the lock of that server. */
 final class StandInTicket {
     private static final List<String> WORKFLOW = List.of("Open", "Approved", "In Progress", "Done");
     private static final String UNDER_WAY = "In Progress";
@@ -36,7 +36,7 @@ final class StandInTicket {
         this.status = status;
     }
 
-    /** The same under another key. */
+    /** Returns a copy with another key. */
     StandInTicket renamed(String to) {
         StandInTicket renamed = new StandInTicket(to, status);
         renamed.label(label, labelled);
@@ -49,12 +49,12 @@ final class StandInTicket {
         status = now;
     }
 
-    /** The label that it was created with; empty: it was not created by a run. */
+    /** Returns the label that the ticket was created with, or empty if no run created the ticket. */
     String label() {
         return label;
     }
 
-    /** Since when it has its label. */
+    /** Returns the time when the label was set. */
     Instant labelled() {
         return labelled;
     }
@@ -64,7 +64,7 @@ final class StandInTicket {
         labelled = at;
     }
 
-    /** Its status and what its comments say, for people. */
+    /** Describes the ticket's status and comments. */
     String words() {
         return key + " is '" + status + "'; "
                 + comments.stream()
@@ -76,13 +76,14 @@ final class StandInTicket {
         return List.copyOf(comments);
     }
 
-    /** Adds a comment, or changes the one with this id. */
+    /** Adds a comment, or updates the comment with the given ID. */
     HttpReply comment(Optional<String> id, JsonNode sent, Instant now) {
         int index = id.map(Integer::parseInt).orElse(comments.size() + 1) - 1;
         ObjectNode comment =
                 StandInJira.object().put("id", Integer.toString(index + 1)).put("updated", TIME.format(now));
         comment.set("body", sent.path("body"));
-        // for customers of a service desk, unless this property says otherwise: Atlassian's REST API, "Add comment"
+        // Service desk customers see a comment unless this property marks it as internal. See "Add comment" in
+        // Atlassian's REST API.
         boolean internal = StreamSupport.stream(sent.path("properties").spliterator(), false)
                 .filter(each -> each.path("key").asText().equals("sd.public.comment"))
                 .anyMatch(each -> each.path("value").path("internal").asBoolean());
@@ -104,7 +105,7 @@ final class StandInTicket {
         return page;
     }
 
-    /** Somebody brings it to another status. */
+    /** Changes the status and records the change in the history. */
     void moves(ObjectNode by, String to, Instant now) {
         ObjectNode change = StandInJira.object()
                 .put("id", Integer.toString(10_001 + history.size()))
@@ -144,10 +145,10 @@ final class StandInTicket {
     }
 
     /**
-     * Where it may go now.
+     * Returns the transitions that are currently available.
      *
-     * @param resolved whether whoever closes it has to say how it was resolved
-     * @param withFields whether the fields of each are to be told
+     * @param resolved whether closing the ticket requires a resolution
+     * @param withFields whether to include the fields of each transition
      */
     JsonNode transitions(boolean resolved, boolean withFields) {
         ObjectNode all = StandInJira.object();

@@ -18,18 +18,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a Prometheus server knows of the CPU and memory of simulated pods, as {@code capacityAdvice} asks for it: each
- * container has used half of what it requests, for a week and at every hour. Nothing restarted, and no disk was used.
+ * Responds to the Prometheus queries for CPU and memory usage that {@code capacityAdvice} sends. Each container has
+ * constantly used half of its request for a week. There are no restarts and no disk usage.
  */
 final class StandInUsage {
     private static final Pattern CLUSTERS = Pattern.compile("count by \\((?<label>\\w+)\\) .*");
     private static final Pattern CLUSTER = Pattern.compile("\\{\\w+=\"(?<name>[^\"]*)\",");
     private static final Pattern NAMESPACES = Pattern.compile("namespace=~\"(?<names>[^\"]*)\"");
-    /** Simulated nodes have the name of their cluster before their own. */
+    /** The names of simulated nodes start with the name of their cluster. */
     private static final Pattern NODE = Pattern.compile("-node-\\d+$");
 
     private static final double SHARE = 0.5;
-    /** Of a container that requests nothing. */
+    /** The usage of a container that has no request. */
     private static final Map<String, Double> LEAST = Map.of("cpu", 0.05, "memory", 64.0 * (1 << 20));
 
     private static final Map<String, Double> NODES =
@@ -41,7 +41,7 @@ final class StandInUsage {
         this.traffic = traffic;
     }
 
-    /** Whether a query is about what containers use. */
+    /** Whether a query is about container resource usage. */
     static boolean isAbout(String query) {
         return query.contains("container_") || query.contains("kube_pod_container_");
     }
@@ -73,7 +73,7 @@ final class StandInUsage {
         }
     }
 
-    /** By labels. */
+    /** Returns the value of each series, by label set. */
     private Map<Map<String, String>, Double> values(String query) {
         Map<Map<String, String>, Double> values = new java.util.LinkedHashMap<>();
         Matcher clusters = CLUSTERS.matcher(query);

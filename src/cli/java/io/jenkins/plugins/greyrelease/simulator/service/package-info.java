@@ -1,5 +1,5 @@
 /**
- * Stand-ins for the systems that gates ask, behind Java's HTTP client and in virtual time: what is used of their APIs,
- * and the troubles they make.
+ * Fakes of the external systems that gates query. They run in virtual time behind Java's HTTP client, implement the API
+ * parts that this project uses, and can inject failures.
  */
 package io.jenkins.plugins.greyrelease.simulator.service;

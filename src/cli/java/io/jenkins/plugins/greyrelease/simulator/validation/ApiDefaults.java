@@ -20,7 +20,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 
-/** Fills in what the API server fills in. A complete built-in object comes back as it is. */
+/** Applies the API server's defaults. A built-in object that needs no defaults is returned unchanged. */
 public final class ApiDefaults {
 
     private static final IntOrString QUARTER = new IntOrString("25%");
@@ -31,7 +31,7 @@ public final class ApiDefaults {
         return of(object, null);
     }
 
-    /** @param stored the object that it replaces, whose parts are complete; null for none */
+    /** @param stored the already defaulted object that is being replaced, or null */
     public static <T extends HasMetadata> T of(T object, T stored) {
         Object spec = ObjectShape.get(object, "spec");
         Object before = stored == null ? null : ObjectShape.get(stored, "spec");
@@ -96,7 +96,7 @@ public final class ApiDefaults {
         return spec.getReplicas() == null ? ObjectShape.with(spec, "replicas", 1) : spec;
     }
 
-    /** Fills the pod template of a workload's spec. */
+    /** Applies defaults to the pod template of a workload's spec. */
     private static <S> S templated(S spec, Object before) {
         PodTemplateSpec template = (PodTemplateSpec) ObjectShape.get(spec, "template");
         if (template == null

@@ -4,20 +4,20 @@ import io.jenkins.plugins.greyrelease.kube.Kind;
 import io.jenkins.plugins.greyrelease.kube.KubeException;
 import io.jenkins.plugins.greyrelease.kube.KubeException.Reason;
 
-/** One call to the server: who wants to do what to which object. Builds the refusals, in the real server's words. */
+/** Identifies one API request by user, verb and object. Creates errors with the real API server's messages. */
 public record ApiRequest(String cluster, String who, String verb, Kind<?> kind, String namespace, String name) {
 
-    /** The same call with the name the server chose. */
+    /** Returns a copy with the name that the server generated. */
     public ApiRequest named(String newName) {
         return new ApiRequest(cluster, who, verb, kind, namespace, newName);
     }
 
-    /** The same call for all namespaces. */
+    /** Returns a copy for all namespaces. */
     public ApiRequest everywhere() {
         return new ApiRequest(cluster, who, verb, kind, null, name);
     }
 
-    /** {@code deployments.apps "cart"}. */
+    /** Describes the resource, such as {@code deployments.apps "cart"}. */
     String resource() {
         String resource = kind.plural() + (kind.group().isEmpty() ? "" : "." + kind.group());
         return name == null ? resource : resource + " \"" + name + "\"";
@@ -59,7 +59,7 @@ public record ApiRequest(String cluster, String who, String verb, Kind<?> kind, 
         return new KubeException(cluster, doing(), reason, status, answer);
     }
 
-    /** {@code update deployment/cart in shop}. */
+    /** Describes the operation, such as {@code update deployment/cart in shop}. */
     String doing() {
         String target = name == null ? kind.plural() : kind.named(name);
         return verb + " " + target + (kind.namespaced() && namespace != null ? " in " + namespace : "");

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.regex.Pattern;
 
-/** What the API server says to ConfigMaps (ValidateConfigMap in core's validation, IsConfigMapKey in apimachinery). */
+/** Validates ConfigMaps like ValidateConfigMap in Kubernetes' core validation and IsConfigMapKey in apimachinery. */
 final class ConfigMapRules {
     private static final int BIGGEST = 1 << 20;
     private static final Pattern KEY = Pattern.compile("[-._a-zA-Z0-9]{1,253}");

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a container must look like, in a pod or a pod template. */
+/** Validates a container of a pod or pod template. */
 final class ContainerRules {
 
     private static final Pattern ENV_NAME = Pattern.compile("[ -<>-~]+");
@@ -30,7 +30,7 @@ final class ContainerRules {
         this.probes = new ProbeRules(problems, gracePeriod);
     }
 
-    /** The rules of all containers. */
+    /** Checks the rules that apply to all containers. */
     void check(String path, Container container) {
         problems.label(path + ".name", container.getName());
         problems.present(path + ".image", container.getImage());
@@ -47,7 +47,7 @@ final class ContainerRules {
         }
     }
 
-    /** A container that ends before the others begin has no use for probes. */
+    /** Checks a regular init container, which may not have probes or lifecycle hooks. */
     void runsOnce(String path, Container container) {
         Stream.of("lifecycle", "livenessProbe", "readinessProbe", "startupProbe")
                 .filter(each -> ObjectShape.get(container, each) != null)
@@ -56,7 +56,7 @@ final class ContainerRules {
                         "Forbidden: may not be set for init containers without restartPolicy=Always"));
     }
 
-    /** One that stays as long as the pod does. */
+    /** Checks a container that runs for the lifetime of the pod. */
     void keepsRunning(String path, Container container) {
         probes.check(path, container);
     }

@@ -9,8 +9,8 @@ import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import java.util.List;
 
 /**
- * An autoscaler's defaults: at least one pod, 80% of the CPU. An absent behavior stays absent; a present one is filled
- * up, so a half-written one never means "none".
+ * Applies the defaults of a HorizontalPodAutoscaler: at least one pod and a CPU target of 80%. An absent
+ * {@code behavior} stays absent. In a partial one, the missing rules get their defaults instead of being disabled.
  */
 final class HpaDefaults {
 

@@ -8,7 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** What an autoscaler's metrics must look like: upstream {@code validateMetricSpec} and what it calls. */
+/**
+ * Validates the metrics of a HorizontalPodAutoscaler like upstream {@code validateMetricSpec} and the functions it
+ * calls.
+ */
 final class HpaMetricRules {
     private static final String TARGET = ".target";
     private static final Set<String> TYPES = Set.of("Utilization", "Value", "AverageValue");
@@ -73,7 +76,7 @@ final class HpaMetricRules {
         }
     }
 
-    /** It becomes a part of a path. */
+    /** The metric name must be valid as a URL path segment. */
     private static void name(ObjectProblems problems, String field, MetricIdentifier metric) {
         String at = field + ".metric.name";
         String name = metric == null ? null : metric.getName();
@@ -86,7 +89,7 @@ final class HpaMetricRules {
         }
     }
 
-    /** Of the whole, or for each pod. */
+    /** Requires a total value or an average value for each pod. */
     private static void amount(ObjectProblems problems, String field, MetricTarget target) {
         target(problems, field + TARGET, target);
         if (target != null && target.getValue() == null && target.getAverageValue() == null) {

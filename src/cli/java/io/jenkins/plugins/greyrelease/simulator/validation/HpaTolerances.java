@@ -7,10 +7,11 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBeh
 import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 
 /**
- * Leaves out the tolerances of autoscalers where the cluster does not know them.
+ * Drops the tolerances of HorizontalPodAutoscalers in clusters that do not support them.
  *
- * <p>Source: Kubernetes 1.34, {@code registry/autoscaling/horizontalpodautoscaler/strategy.go}: with the gate
- * HPAConfigurableTolerance off (alpha in 1.33 and 1.34) they are dropped, unless the stored object has one already.
+ * <p>Source: Kubernetes 1.34, {@code registry/autoscaling/horizontalpodautoscaler/strategy.go}. If the feature gate
+ * HPAConfigurableTolerance (alpha in 1.33 and 1.34) is off, tolerances are dropped unless the stored object already has
+ * one.
  */
 public final class HpaTolerances {
     private boolean known = true;
@@ -19,7 +20,11 @@ public final class HpaTolerances {
         known = nowKnown;
     }
 
-    /** The object as it is taken in, given the one that is stored (null for none). */
+    /**
+     * Returns the object to store.
+     *
+     * @param before the stored object, or null
+     */
     public <T extends HasMetadata> T admitted(T before, T after) {
         if (known || !(after instanceof HorizontalPodAutoscaler hpa) || has(before)) {
             return after;

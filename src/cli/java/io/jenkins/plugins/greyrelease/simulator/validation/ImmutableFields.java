@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** The fields that no update changes. */
+/** Rejects updates of immutable fields. */
 final class ImmutableFields {
 
     private static final Set<String> APPS = Set.of("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet");
@@ -36,7 +36,7 @@ final class ImmutableFields {
         }
     }
 
-    /** The deadline may be set or lowered: what was promised to end does end. */
+    /** The deadline may be set or lowered, but not raised or removed. */
     private static void deadline(ObjectProblems problems, Long was, Long is) {
         String field = "spec.activeDeadlineSeconds";
         if (was != null && is == null) {
@@ -46,7 +46,7 @@ final class ImmutableFields {
         }
     }
 
-    /** Of a pod only images, the deadline and the list of tolerations change. */
+    /** A pod update may change only images, the deadline and tolerations. */
     private static void pod(ObjectProblems problems, PodSpec was, PodSpec is) {
         deadline(problems, was.getActiveDeadlineSeconds(), is.getActiveDeadlineSeconds());
         PodSpec same = ObjectShape.with(is, "containers", withImagesOf(is.getContainers(), was.getContainers()));

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.Map;
 
-/** The rules of names and labels. */
+/** Validates names and labels. */
 final class NameRules {
 
     private static final CharMatcher LETTER = CharMatcher.inRange('a', 'z');
@@ -41,7 +41,10 @@ final class NameRules {
         return name.length() <= LONGEST_NAME;
     }
 
-    /** Upstream's regular expressions all have this form; they would cost a tenth of each write. */
+    /**
+     * Checks the first, last and inner characters. This replaces upstream's regular expressions, which all have this
+     * form and would take a tenth of the time of each write.
+     */
     private static boolean consists(String text, CharMatcher ends, CharMatcher inside) {
         return !text.isEmpty()
                 && ends.matches(text.charAt(0))

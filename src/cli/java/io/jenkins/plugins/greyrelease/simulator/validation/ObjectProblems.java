@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What is wrong with an object, collected. */
+/** Collects the validation errors of an object. */
 final class ObjectProblems {
 
     private final List<String> found = new ArrayList<>();
@@ -17,7 +17,7 @@ final class ObjectProblems {
         add(field, "Required value");
     }
 
-    /** {@code value} quoted, as the server quotes it. */
+    /** Quotes a non-numeric {@code value}, as the API server does. */
     void invalid(String field, Object value, String why) {
         add(field, "Invalid value: " + (value instanceof Number ? value : "\"" + value + "\"") + ": " + why);
     }
@@ -26,7 +26,7 @@ final class ObjectProblems {
         add(field, "Duplicate value: \"" + value + "\"");
     }
 
-    /** Notes a value that is none of these; null is nothing to note. */
+    /** Records an error if the value is not one of the supported values. Null is accepted. */
     void supported(String field, String value, List<String> values) {
         if (value != null && !values.contains(value)) {
             add(
@@ -39,7 +39,7 @@ final class ObjectProblems {
         }
     }
 
-    /** @return whether there is a text; notes it if not */
+    /** Records an error if the string is null or empty. Returns whether it is present. */
     boolean present(String field, String text) {
         boolean there = text != null && !text.isEmpty();
         if (!there) {
@@ -48,7 +48,7 @@ final class ObjectProblems {
         return there;
     }
 
-    /** @return whether it is a good DNS label; notes it if not */
+    /** Records an error if the name is not a valid DNS label. Returns whether it is valid. */
     boolean label(String field, String name) {
         if (!present(field, name)) {
             return false;
@@ -60,7 +60,7 @@ final class ObjectProblems {
         return good;
     }
 
-    /** Notes a negative number. */
+    /** Records an error if the value is negative. */
     void notNegative(String field, Number value) {
         if (value != null && value.longValue() < 0) {
             invalid(field, value, "must be greater than or equal to 0");
@@ -71,7 +71,7 @@ final class ObjectProblems {
         return found.isEmpty();
     }
 
-    /** Refuses the call if anything is wrong. */
+    /** Rejects the request if any error was recorded. */
     void refuse(ApiRequest request) {
         if (found.size() == 1) {
             throw request.invalid(found.get(0));

@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 /** The defaults of pods and pod templates. */
 final class PodDefaults {
 
-    /** The walk looks first and copies the tree only if something is missing: most specs come back complete. */
+    /** True in the first pass, which only detects missing values. Most specs are already complete and need no copy. */
     private final boolean looking;
 
     private static final int MODE = 0644;
@@ -36,7 +36,7 @@ final class PodDefaults {
         this.looking = looking;
     }
 
-    /** The spec of a template with its defaults; the same object if it is complete. */
+    /** Returns a template's spec with defaults applied, or the same instance if it is complete. */
     static PodSpec template(PodSpec given) {
         PodDefaults look = new PodDefaults(true);
         look.spec(given);
@@ -48,7 +48,7 @@ final class PodDefaults {
         return copy;
     }
 
-    /** A copy in which {@link #spec} may fill in; it shares the parts that have no defaults. */
+    /** Returns a copy that {@link #spec} may modify. Parts that have no defaults are shared. */
     private static PodSpec fillable(PodSpec given) {
         PodSpec copy = ObjectShape.copy(given);
         copy.setContainers(copies(given.getContainers(), PodDefaults::fillable));
@@ -79,7 +79,7 @@ final class PodDefaults {
         return copies;
     }
 
-    /** The spec of a pod: a template's defaults, and what only pods get. */
+    /** Returns a pod's spec with the template defaults and the pod-only defaults applied. */
     static PodSpec pod(PodSpec given) {
         PodSpec spec = ObjectShape.copy(template(given));
         spec.setEnableServiceLinks(ApiDefaults.or(spec.getEnableServiceLinks(), true));
@@ -165,7 +165,7 @@ final class PodDefaults {
         }
     }
 
-    /** Kubernetes' models know no difference between zero and nothing. */
+    /** The Go types of Kubernetes do not distinguish zero from unset. */
     private static Integer orNull(Integer number) {
         return number == null || number == 0 ? null : number;
     }
@@ -179,14 +179,14 @@ final class PodDefaults {
         }
     }
 
-    /** {@code Always} for the tag {@code latest}, written or meant; else {@code IfNotPresent}. */
+    /** Returns {@code Always} for an explicit or implied {@code latest} tag, otherwise {@code IfNotPresent}. */
     private static String pullPolicy(String image) {
         String last = image == null ? "" : image.substring(image.lastIndexOf('/') + 1);
         boolean latest = !last.contains("@") && (!last.contains(":") || last.endsWith(":latest"));
         return latest ? "Always" : "IfNotPresent";
     }
 
-    /** A limit without a request is the request; in pods, not in templates. */
+    /** Defaults each missing request to its limit. This applies to pods, but not to templates. */
     private static List<Container> requested(List<Container> containers) {
         List<Container> result = new ArrayList<>(containers.size());
         for (Container container : containers) {

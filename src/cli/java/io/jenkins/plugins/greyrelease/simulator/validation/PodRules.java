@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What a pod's spec must look like, as far as people's manifests get it wrong. */
+/** Validates a pod spec. Covers only the errors that are common in manifests. */
 final class PodRules {
 
     private PodRules() {}

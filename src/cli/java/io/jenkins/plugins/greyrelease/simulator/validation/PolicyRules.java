@@ -10,7 +10,7 @@ import java.math.BigInteger;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What autoscalers and disruption budgets must look like. */
+/** Validates HorizontalPodAutoscalers and PodDisruptionBudgets. */
 final class PolicyRules {
 
     private static final Pattern PERCENT = Pattern.compile("[0-9]+%");
@@ -112,7 +112,7 @@ final class PolicyRules {
         }
     }
 
-    /** A count or a percentage; null is fine. */
+    /** Checks for a count or a percentage. Null is accepted. */
     static void amount(ObjectProblems problems, String field, IntOrString amount) {
         if (amount == null) {
             return;

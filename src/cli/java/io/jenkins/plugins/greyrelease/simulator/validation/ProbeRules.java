@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What probes and lifecycle hooks must look like, and the ports that they ask. */
+/** Validates probes, lifecycle hooks and their ports. */
 final class ProbeRules {
 
     private static final int HIGHEST_PORT = 65535;
@@ -30,7 +30,7 @@ final class ProbeRules {
         this.gracePeriod = gracePeriod;
     }
 
-    /** What a probe or a hook does; one of them. */
+    /** The actions of a probe or hook. Exactly one must be set. */
     private record Handler(
             ExecAction exec, HTTPGetAction http, TCPSocketAction tcp, GRPCAction grpc, SleepAction sleep) {}
 
@@ -120,7 +120,7 @@ final class ProbeRules {
         }
     }
 
-    /** @return whether it is a good one */
+    /** @return whether the port name is valid */
     static boolean portName(ObjectProblems problems, String field, String name) {
         String why = null;
         if (name.length() > LONGEST_PORT_NAME) {

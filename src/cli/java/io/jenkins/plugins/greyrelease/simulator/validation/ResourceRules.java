@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** What requests and limits must look like. */
+/** Validates resource requests and limits. */
 final class ResourceRules {
 
     private static final Set<String> STANDARD = Set.of("cpu", "memory", "ephemeral-storage");
@@ -47,7 +47,7 @@ final class ResourceRules {
         }
     }
 
-    /** Whether limits of a resource may add up to more than a node has: not those of devices and huge pages. */
+    /** Whether the resource can be overcommitted. Devices and huge pages cannot. */
     private static boolean mayExceed(String name) {
         return !name.startsWith("hugepages-") && (!name.contains("/") || name.contains("kubernetes.io/"));
     }

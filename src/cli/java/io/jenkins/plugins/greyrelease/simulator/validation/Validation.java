@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Says no to objects that the real server would not store; all that is wrong with one is said at once. */
+/** Rejects objects that the real API server would not store. All errors of an object are reported together. */
 public final class Validation {
 
     private Validation() {}
@@ -32,9 +32,9 @@ public final class Validation {
     }
 
     /**
-     * Checks a changed object.
+     * Checks an updated object.
      *
-     * @param versioned whether the writer named a resourceVersion
+     * @param versioned whether the request specified a resourceVersion
      * @param newSpec whether the specs differ
      */
     public static void updated(
@@ -63,7 +63,7 @@ public final class Validation {
         CustomResources.callWebhook(request, ObjectShape.get(after, "spec"));
     }
 
-    /** The others were checked when they were stored. */
+    /** Unchanged labels were already validated when they were stored. */
     private static Map<String, String> changedLabels(HasMetadata before, HasMetadata after) {
         Map<String, String> had = before.getMetadata().getLabels();
         Map<String, String> changed = new LinkedHashMap<>();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a pod's volumes must look like. */
+/** Validates the volumes of a pod. */
 final class VolumeRules {
 
     private static final int HIGHEST_MODE = 0777;

@@ -13,7 +13,7 @@ import io.jenkins.plugins.greyrelease.manifest.ObjectShape;
 import java.util.Map;
 import java.util.Objects;
 
-/** What a Deployment, ReplicaSet, StatefulSet or DaemonSet must look like. */
+/** Validates Deployments, ReplicaSets, StatefulSets and DaemonSets. */
 final class WorkloadRules {
 
     private WorkloadRules() {}
@@ -23,7 +23,10 @@ final class WorkloadRules {
         checkNumbers(problems, object);
     }
 
-    /** Whether a write leaves selector and template as they were stored, as most do: they need no second check. */
+    /**
+     * Whether an update leaves the selector and template unchanged. Most updates do, so that these fields need not be
+     * validated again.
+     */
     static boolean makeEqualPods(HasMetadata before, HasMetadata after) {
         Object was = ObjectShape.get(before, "spec");
         Object is = ObjectShape.get(after, "spec");
@@ -34,7 +37,7 @@ final class WorkloadRules {
                 && Objects.equals(ObjectShape.get(was, "template"), ObjectShape.get(is, "template"));
     }
 
-    /** The rules of all other fields. */
+    /** Checks the fields other than selector and template. */
     static void checkNumbers(ObjectProblems problems, HasMetadata object) {
         if (object instanceof ReplicaSet replicaSet && replicaSet.getSpec() != null) {
             problems.notNegative("spec.replicas", replicaSet.getSpec().getReplicas());
@@ -45,7 +48,7 @@ final class WorkloadRules {
         }
     }
 
-    /** The rules of selector and template, which all of them share. */
+    /** Checks the selector and template, which all workload kinds have. */
     static void checkTemplate(ObjectProblems problems, HasMetadata object) {
         Object spec = ObjectShape.get(object, "spec");
         if (spec == null) {

@@ -1,2 +1,2 @@
-/** Defaults and rules of objects, as the API server has them. */
+/** Applies the API server's defaults and validation rules to objects. */
 package io.jenkins.plugins.greyrelease.simulator.validation;

@@ -12,23 +12,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * What {@code metricGate} would have said in the past.
+ * The verdict that {@code metricGate} would have reached at a past time.
  *
- * @param verdict as the result of the step has it
- * @param leads what it would have led to: {@code fail}, {@code unstable} or {@code continue}
- * @param words for people
- * @param after how long after its begin it would have said so
- * @param counted until then
+ * @param verdict the verdict as in the step's result
+ * @param leads the resulting action: {@code fail}, {@code unstable} or {@code continue}
+ * @param words a human-readable description
+ * @param after the time from the start of the gate to its verdict
+ * @param counted the counts up to the verdict
  */
 public record GateReplay(String verdict, String leads, String words, Duration after, VersionCounts counted) {
 
     /**
-     * Asks for the counters as they were, one reading after the other.
+     * Replays the gate by querying past counter values, one reading at a time.
      *
-     * @param places where both versions ran
-     * @param from when the gate begins
-     * @param scheduler carries it out
-     * @param log for people
+     * @param places the metrics of each cluster in which both versions ran
+     * @param from the start time of the gate
      */
     public static CompletableFuture<GateReplay> of(
             MetricGateArgs args, List<VersionMetrics> places, Instant from, Scheduler scheduler, Consumer<String> log) {
@@ -44,7 +42,7 @@ public record GateReplay(String verdict, String leads, String words, Duration af
                         watch.sums().get(0)));
     }
 
-    /** Time that jumps to the next timer at once. For work that waits for one timer after the other. */
+    /** A clock that jumps straight to the next timer. Suitable only for work that has one timer pending at a time. */
     private static final class PastTime implements Scheduler {
         private final Instant from;
         private final Scheduler executor;
