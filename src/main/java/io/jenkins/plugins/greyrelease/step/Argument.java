@@ -69,12 +69,12 @@ public final class Argument {
         return isGiven() ? Optional.of(value.toString().strip()) : Optional.empty();
     }
 
-    /** Text; a number counts as its digits. */
+    /** Parses a string. An integer is converted to its digits. */
     public Optional<String> text() {
         return !isGiven() || isTextOrWhole() ? stripped() : rejected("must be text");
     }
 
-    /** A list of texts; one text alone is a list of one. */
+    /** Parses a list of strings. A single string counts as a list of one. */
     public List<String> texts() {
         if (!(value instanceof Collection<?> many)) {
             return text().stream().toList();
@@ -143,7 +143,7 @@ public final class Argument {
                         : rejected("must be a number of pods from 0, or a percentage such as '25%'"));
     }
 
-    /** One of an enum's words, letter case aside. */
+    /** Parses the name of an enum constant, ignoring case. */
     public <E extends Enum<E>> Optional<E> choice(List<E> allowed) {
         List<String> words = words(allowed);
         return text().flatMap(text -> allowed.stream()
@@ -152,7 +152,7 @@ public final class Argument {
                 .or(() -> rejected("must be '" + String.join("' or '", words) + "'" + ProcessNames.hint(text, words))));
     }
 
-    /** Some of an enum's words, letter case aside; one alone is a list of one. */
+    /** Parses a list of enum constant names, ignoring case. A single name counts as a list of one. */
     public <E extends Enum<E>> List<E> choices(List<E> allowed) {
         List<String> words = words(allowed);
         List<E> chosen = new ArrayList<>();
@@ -173,7 +173,7 @@ public final class Argument {
                 .toList();
     }
 
-    /** Batch sizes: a list, or text with commas. */
+    /** Parses batch sizes from a list or a comma-separated string. */
     Optional<List<BatchSize>> batches() {
         if (!isGiven()) {
             return Optional.empty();

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
  * counts as not given.
  */
 public final class ArgumentReader {
-    /** Arguments end up in logs, build records and Kubernetes objects, and the last hold about this much. */
+    /**
+     * Arguments end up in logs, build records and Kubernetes objects. This is about the maximum size of a Kubernetes
+     * object.
+     */
     private static final int MAX_LENGTH = 1 << 20;
 
     private final StepSpec spec;
@@ -21,7 +24,7 @@ public final class ArgumentReader {
     private final Problems problems = new Problems();
     private final Problems last = new Problems();
 
-    /** Collects unknown names, missing arguments and values that are not plain. */
+    /** Records problems for unknown names, missing arguments and values that are not plain data. */
     public ArgumentReader(StepSpec spec, Map<String, Object> given) {
         this.spec = spec;
         given.forEach((name, value) -> this.given.put(name, PipelineValues.of(value)));
@@ -81,7 +84,7 @@ public final class ArgumentReader {
         problems.misplaced(describe(parameter, value(parameter), allowed, mentioned));
     }
 
-    /** The same, as a whole sentence. */
+    /** Adds a conflict between arguments, described by a complete sentence. */
     public void misplaced(String sentence) {
         problems.misplaced(Problem.of(sentence));
     }

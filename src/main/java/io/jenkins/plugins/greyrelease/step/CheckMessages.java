@@ -20,7 +20,7 @@ public final class CheckMessages {
     private final CheckNotes notes;
     private volatile String last = WITHHELD;
 
-    /** @param notes of the release, in which gates have noted their verdicts */
+    /** @param notes the release's notes, in which gates have recorded their verdicts */
     public CheckMessages(CheckNotes notes) {
         this.notes = notes;
     }

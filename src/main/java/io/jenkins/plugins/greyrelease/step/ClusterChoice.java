@@ -9,15 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Finds the clusters that a step is for. */
+/** Selects the target clusters of a step. */
 public final class ClusterChoice {
     private ClusterChoice() {}
 
     /**
-     * The clusters that are named, or all that run the app.
+     * Returns the requested clusters or, if none are requested, all clusters that run the app.
      *
-     * @param wanted names or {@code label:value}; none: all that run it
-     * @return fails with a {@link RefusedException} if none does
+     * @param wanted cluster names or {@code label:value} selectors
+     * @return a future that fails with a {@link RefusedException} if no cluster runs the app
      */
     public static CompletableFuture<List<FleetMember>> running(
             Fleet fleet, List<String> wanted, String namespace, String app) {
@@ -47,9 +47,9 @@ public final class ClusterChoice {
     }
 
     /**
-     * The same clusters, if the run may use all of them.
+     * Returns the clusters unchanged if the run may use all of them.
      *
-     * @throws RefusedException naming those that it may use
+     * @throws RefusedException otherwise, listing the clusters that the run may use
      */
     private static List<FleetMember> allKnown(Fleet fleet, List<FleetMember> members) {
         List<String> known = members.stream()
@@ -64,9 +64,9 @@ public final class ClusterChoice {
     }
 
     /**
-     * The clusters that are named, or all in which we may use the namespace.
+     * Returns the requested clusters or, if none are requested, all clusters that allow the namespace.
      *
-     * @throws RefusedException naming all in which we may not, or saying that there is none
+     * @throws RefusedException if a requested cluster does not allow the namespace, or no cluster does
      */
     public static List<FleetMember> open(Fleet fleet, List<String> wanted, String namespace) {
         List<FleetMember> selected = fleet.select(wanted);
@@ -86,9 +86,9 @@ public final class ClusterChoice {
     }
 
     /**
-     * The same clusters, if we may use the namespace in all of them.
+     * Returns the clusters unchanged if all of them allow the namespace.
      *
-     * @throws RefusedException naming all that do not
+     * @throws RefusedException otherwise, listing the clusters that do not
      */
     public static List<FleetMember> allowing(List<FleetMember> members, String namespace) {
         List<String> closed = members.stream()
@@ -103,10 +103,10 @@ public final class ClusterChoice {
     }
 
     /**
-     * Clusters that a release leaves out.
+     * Validates the names of the clusters to exclude from a release.
      *
-     * @param all those that it is for
-     * @throws RefusedException where one is none of them
+     * @param all the clusters of the release
+     * @throws RefusedException if a name is not among them
      */
     public static List<String> without(List<String> names, List<String> all) {
         List<String> others = names.stream().filter(each -> !all.contains(each)).toList();
@@ -122,7 +122,7 @@ public final class ClusterChoice {
             if (failure instanceof KubeException kube && kube.reason() == KubeException.Reason.NOT_FOUND) {
                 return false;
             }
-            // A cluster that does not answer may run the app: preflight then says what to do.
+            // An unreachable cluster may run the app. Include it, so that preflight reports the problem.
             return true;
         });
     }

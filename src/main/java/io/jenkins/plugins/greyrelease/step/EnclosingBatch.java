@@ -30,11 +30,11 @@ public record EnclosingBatch(
         boolean hasServices) {
 
     /**
-     * Reads the variables that a release passed to its block. Running pipelines store a batch in this form, and older
-     * versions stored fewer variables.
+     * Reads the variables that a release passed to its block. Running pipelines store a batch in this form, and batches
+     * stored by older versions have fewer variables.
      *
      * @param variables exactly as the release passed them, never the environment of a step
-     * @return empty if they belong to the block of another kind of step
+     * @return empty if the variables belong to the block of another kind of step
      */
     public static Optional<EnclosingBatch> of(Map<String, String> variables) {
         if (variables.getOrDefault("GREY_RELEASE", "").isEmpty()) {

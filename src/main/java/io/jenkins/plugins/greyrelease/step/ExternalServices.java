@@ -10,14 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The clients of SonarQube, Jira, GitLab, Prometheus and the like that steps use.
+ * The clients for external services that steps use. Each is empty if the service is not configured.
  *
- * @param sonarqube the quality server, if one is configured
- * @param jira the ticket system likewise
- * @param gitlab who is told which commits run where, likewise
- * @param metrics the servers that have the metrics of pods
- * @param cmdb lists the nodes, with their racks and the like
- * @param accounts user ids here, by the login names of the ticket system or, in Cloud, by the ids of its accounts
+ * @param metrics the servers that have pod metrics
+ * @param cmdb the node inventory, with racks and similar data
+ * @param accounts maps Jira login names, or account IDs in Jira Cloud, to local user IDs
  */
 public record ExternalServices(
         Optional<Sonar> sonarqube,
@@ -26,14 +23,14 @@ public record ExternalServices(
         List<MetricServers> metrics,
         Optional<RemoteText> cmdb,
         Map<String, String> accounts) {
-    /** Nothing is configured. */
+    /** No services are configured. */
     public static final ExternalServices NONE = new ExternalServices(Optional.empty(), Optional.empty());
 
-    /** Without GitLab and metrics, and without a mapping of the ticket system's accounts. */
+    /** Creates an instance with only SonarQube and Jira, and no account mapping. */
     public ExternalServices(Optional<Sonar> sonarqube, Optional<Jira> jira) {
         this(sonarqube, jira, Optional.empty(), List.of(), Optional.empty(), Map.of());
     }
 
-    /** Where people configure them. */
+    /** The location of the service configuration, for use in error messages. */
     public static final String WHERE = "in Jenkins: Manage Jenkins, System, Grey Release; for grey: fleet.yaml";
 }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** The part of the fleet that a run may know: clusters that it may not use are hidden, even their names. */
+/** Restricts the fleet to what a run may see. Clusters that the run may not use are hidden, including their names. */
 public final class KnownFleet {
-    /** Stands for any cluster: the rules' answer about it says what is allowed. */
+    /** A placeholder for any cluster. The rules reject it with a message that describes what is allowed. */
     public static final String ANY = "*";
 
     private KnownFleet() {}
@@ -15,9 +15,9 @@ public final class KnownFleet {
     /**
      * Hides the clusters that a run may not use.
      *
-     * @param wanted clusters that the run names; these stay, and the rules refuse them by name later
-     * @param problems why the run may not use these clusters; none: it may
-     * @throws RefusedException if none is named and the run may use none at all; thrown before any cluster is called
+     * @param wanted the clusters that the run requests; the rules reject forbidden ones by name later
+     * @param problems returns the reasons why the run may not use the given clusters, or an empty list if it may
+     * @throws RefusedException if the run requests no cluster and may use none; thrown before any cluster is called
      */
     public static Fleet of(Fleet fleet, List<String> wanted, Function<List<String>, List<String>> problems) {
         if (fleet.members().isEmpty() || problems.apply(fleet.names()).isEmpty()) {

@@ -5,30 +5,30 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Which states of a release were reported and still last, and since when: where it is paused, which cluster does not
- * answer. So a notification that is repeated, by this process or the next, has the same id.
+ * Tracks the ongoing states of a release that were reported, such as a pause or an unreachable cluster, and when each
+ * started. A repeated notification therefore keeps its ID, even after a restart.
  *
- * <p>Threads: one at a time.
+ * <p>Not thread-safe.
  */
 public final class NotificationState {
     private final TreeMap<String, String> open;
     private final Consumer<Map<String, String>> kept;
 
     /**
-     * @param open what the previous process has stored: states and since when
-     * @param kept is called with all states whenever they change
+     * @param open the start time of each ongoing state, as stored by the previous process
+     * @param kept called with all states whenever they change
      */
     public NotificationState(Map<String, String> open, Consumer<Map<String, String>> kept) {
         this.open = new TreeMap<>(open);
         this.kept = kept;
     }
 
-    /** A state that is not stored. */
+    /** Creates an instance that is not persisted. */
     public static NotificationState ofThisProcess() {
         return new NotificationState(Map.of(), all -> {});
     }
 
-    /** Since when a state lasts. A new one lasts since {@code now}. */
+    /** Returns when a state started. A new state is recorded as starting at {@code now}. */
     public String since(String state, String now) {
         String before = open.putIfAbsent(state, now);
         if (before == null) {
@@ -37,7 +37,7 @@ public final class NotificationState {
         return before == null ? now : before;
     }
 
-    /** Ends all states whose names begin with this text. */
+    /** Ends all states whose names start with the given prefix. */
     public void over(String states) {
         if (open.keySet().removeIf(state -> state.startsWith(states))) {
             kept.accept(new TreeMap<>(open));

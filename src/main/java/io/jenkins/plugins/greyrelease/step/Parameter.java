@@ -18,13 +18,13 @@ import java.util.stream.Collectors;
  * The declaration of a step's parameter. Forms, help files, options of {@code grey run} and {@link ArgumentReader} all
  * use it. Each method that refines a declaration returns a copy, so that steps can share and adapt it.
  *
- * @param name as written in a Jenkinsfile
- * @param label of the field in forms
- * @param help what the parameter means, without its default
- * @param choices the words that a form offers, the default first; empty for a text box
- * @param absent what applies if no argument is given
+ * @param name the name in a Jenkinsfile
+ * @param label the label of the form field
+ * @param help the help text, without the default
+ * @param choices the options that a form offers, with the default first; empty for a text box
+ * @param absent the behaviour if no argument is given
  * @param parser reports problems to the argument; returns empty if there is no usable value
- * @param <V> the parsed value
+ * @param <V> the type of the parsed value
  */
 public record Parameter<V>(
         String name,
@@ -36,7 +36,7 @@ public record Parameter<V>(
         Function<Argument, Optional<V>> parser) {
 
     /**
-     * What applies if no argument is given.
+     * The behaviour if no argument is given.
      *
      * @param description the default as help and forms show it; may be empty
      * @param value the default, which is parsed like an argument
@@ -50,12 +50,12 @@ public record Parameter<V>(
         return new Parameter<>(name, label, "", type, List.of(), absent, parser);
     }
 
-    /** Text; a number counts as its digits. */
+    /** A string parameter. An integer is converted to its digits. */
     public static Parameter<String> text(String name, String label) {
         return of(name, label, Type.TEXT, "", Argument::text);
     }
 
-    /** A list of texts; a single text is a list of one. */
+    /** A list of strings. A single string counts as a list of one. */
     public static Parameter<List<String>> texts(String name, String label) {
         return of(name, label, Type.TEXTS, List.of(), argument -> Optional.of(argument.texts()));
     }
@@ -139,7 +139,7 @@ public record Parameter<V>(
                 other.andThen(Optional::of));
     }
 
-    /** Rejects text that does not match. */
+    /** Rejects a value that does not match the pattern. */
     public Parameter<V> matching(Pattern form, String problem) {
         return check(value -> form.matcher(value.toString()).matches(), problem);
     }
@@ -175,7 +175,7 @@ public record Parameter<V>(
         return absent.description();
     }
 
-    /** The help of the field in forms. */
+    /** Returns the help text of the form field, including the default. */
     public String helpWithDefault() {
         if (isRequired()) {
             return help + " Needed, here or as a default of the job.";

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Turns arguments of a Pipeline into plain values: text, numbers, true, false, dates, null, and lists and maps of
- * these. Any other object is refused: writing it as JSON would call its getters, and those of the objects behind it,
- * outside the Pipeline's sandbox. Not thread-safe; use one instance for each argument.
+ * Converts Pipeline arguments to plain values: strings, numbers, booleans, dates, null, and lists and maps of these.
+ * Any other object is rejected, because serializing it as JSON would call its getters, and those of the objects it
+ * references, outside the Pipeline sandbox. Not thread-safe; use one instance for each argument.
  */
 public final class PipelineValues {
     private static final int MOST = 1_000_000;
@@ -21,17 +21,13 @@ public final class PipelineValues {
     private PipelineValues() {}
 
     /**
-     * Replaces an argument that is refused.
+     * A placeholder for a rejected argument.
      *
-     * @param problem what is wrong with it, and what would be right
+     * @param problem describes the error and the accepted values
      */
     public record Refused(String problem) {}
 
-    /**
-     * An immutable copy with plain values only.
-     *
-     * @return a {@link Refused} if that is not possible
-     */
+    /** Returns a deep copy that contains only plain values, or a {@link Refused} if that is not possible. */
     public static Object of(Object value) {
         try {
             return new PipelineValues().copy(value, "", 0);

@@ -23,12 +23,11 @@ public final class ProposedRelease {
     private ProposedRelease() {}
 
     /**
-     * The arguments of {@code canaryBatch} that bring it.
+     * Builds the {@code canaryBatch} arguments that perform the release.
      *
-     * @param own the arguments of the step that proposes it: those that {@code canaryBatch} also has apply to the
-     *     release
-     * @param app {@code cart}, or {@code shop/cart} for one of another namespace
-     * @param patch for the app's manifest
+     * @param own the arguments of the proposing step; those that {@code canaryBatch} also has are passed on
+     * @param app {@code cart}, or {@code shop/cart} for an app in another namespace
+     * @param patch the patch for the app's manifest
      */
     public static Map<String, Object> of(ArgumentReader own, String app, Map<String, Object> patch) {
         int slash = app.indexOf('/');

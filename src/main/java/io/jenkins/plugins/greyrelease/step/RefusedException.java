@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.step;
 
-/** A step refused its arguments or its task before it changed anything. The message gives all reasons. */
+/** Thrown when a step rejects its arguments or its task before changing anything. The message lists all reasons. */
 public class RefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

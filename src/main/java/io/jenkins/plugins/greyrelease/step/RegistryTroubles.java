@@ -8,22 +8,22 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Tells the reader of a run's log that a registry refuses calls or does not answer: when it begins, since calls are
- * repeated for half a minute and uploads for longer, and once for each trouble. Thread-safe.
+ * Logs to the run when a registry rejects calls or is unreachable. Each problem is logged once, as soon as it starts,
+ * because calls are retried for 30 seconds and uploads for longer. Thread-safe.
  */
 public final class RegistryTroubles {
-    /** After so long without a refusal, the next one is a new trouble. */
+    /** A failure that recurs after this interval is logged again. */
     private static final Duration OVER = Duration.ofMinutes(5);
 
     private final Consumer<String> log;
     private final Map<String, Duration> last = new HashMap<>();
 
-    /** @param log a line for people, on any thread */
+    /** @param log receives log lines on any thread */
     public RegistryTroubles(Consumer<String> log) {
         this.log = log;
     }
 
-    /** The registries, whose troubles are told from here on. */
+    /** Returns the registries with logging of their failures enabled. */
     public Registries of(Registries registries, Scheduler scheduler) {
         return registries.telling((name, why) -> heard(name, why, scheduler.elapsed()));
     }

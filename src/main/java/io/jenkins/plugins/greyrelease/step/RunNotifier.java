@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Tells other systems what happens in runs.
+ * Reports the events of runs to external systems.
  *
  * @param sender sends to the configured webhooks
  * @param tickets the change tickets of runs
@@ -42,12 +42,12 @@ public record RunNotifier(NotificationSender sender, Tickets tickets, Commits co
         followers().forEach(each -> each.renamed(from, to));
     }
 
-    /** Goes on with what the process before has left; see {@link RunFollowers#resume}. */
+    /** Resumes the work that the previous process left unfinished; see {@link RunFollowers#resume}. */
     public void resume(Function<String, Optional<Boolean>> success) {
         followers().forEach(each -> each.resume(success));
     }
 
-    /** What other systems do not know yet, for people; empty: nothing. */
+    /** Returns descriptions of the updates that have not yet reached external systems. */
     public CompletableFuture<List<String>> untold() {
         return tickets.untold()
                 .thenCombine(commits.untold(), (ours, theirs) -> Stream.concat(ours.stream(), theirs.stream())

@@ -3,7 +3,7 @@ package io.jenkins.plugins.greyrelease.step;
 import java.util.List;
 
 /**
- * What a run has done to one app so far, which decides what {@code rollback} may undo.
+ * The releases of one app that a run has started so far. They determine what {@code rollback} may undo.
  *
  * @param ownOnly whether the run is failing and its job releases the app, so that only its own releases may be undone
  * @param started the run's releases of the app, oldest first; rollbacks are not included
@@ -19,7 +19,7 @@ public record RunReleases(boolean ownOnly, List<Started> started) {
     /**
      * A release that the run has started.
      *
-     * @param clusters those that it was requested for
+     * @param clusters the requested clusters
      * @param running whether its step is still running
      */
     public record Started(String id, List<String> clusters, boolean running) {

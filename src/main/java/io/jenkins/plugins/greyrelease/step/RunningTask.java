@@ -3,22 +3,22 @@ package io.jenkins.plugins.greyrelease.step;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A task that is under way.
+ * A task in progress.
  *
- * <p>Threads: {@link #start} is called once; the other methods are thread-safe.
+ * <p>Call {@link #start} once. The other methods are thread-safe.
  */
 public interface RunningTask {
 
-    /** Carries out the task. Problems are outcomes; the future fails only because of a defect. */
+    /** Runs the task. Expected failures are returned as outcomes; the future fails only because of a bug. */
     CompletableFuture<StepOutcome> start();
 
     /**
-     * Stops the task: it begins nothing new, and completes when the calls under way have ended.
+     * Stops the task. It starts no new calls, and completes when the calls in progress have ended.
      *
-     * @param by who or what stops it, in words
+     * @param by the user or event that stops the task, for messages
      */
     void stop(String by);
 
-    /** What the task does now, in words, such as {@code reads 3 clusters}. */
+    /** Describes the task's current activity, such as {@code reads 3 clusters}. */
     String status();
 }

@@ -10,10 +10,11 @@ public final class StepDeadline {
     private StepDeadline() {}
 
     /**
-     * The time that a step has left, counted from its first start.
+     * Returns the time that a step has left, counted from its first start.
      *
-     * @param timeout of all of it
-     * @param least what it gets at least after a restart, to check whether it is done by now
+     * @param timeout the total timeout
+     * @param least the minimum time granted after a restart, so that the step can check whether its work has finished
+     *     meanwhile
      */
     public static Duration left(StepEnvironment host, Duration timeout, Duration least) {
         Instant now = host.scheduler().now();

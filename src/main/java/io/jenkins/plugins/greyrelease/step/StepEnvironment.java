@@ -32,10 +32,10 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface StepEnvironment {
 
-    /** A line for the person who reads the run's log. */
+    /** Writes a line to the run's log. */
     void log(String line);
 
-    /** An event of a release for the same person. */
+    /** Writes a release event to the run's log. */
     default void log(ReleaseEvent event) {
         log(event.cluster().map(cluster -> "[" + cluster + "] ").orElse("") + event.text());
     }
@@ -48,10 +48,10 @@ public interface StepEnvironment {
         news().hear(notice);
     }
 
-    /** Sends notifications about the run. */
+    /** Returns the notifier that reports the run to external systems. */
     RunNotifier news();
 
-    /** Which states of this call's release were reported and still last. */
+    /** Returns the ongoing states of this step's release that have already been reported. */
     default NotificationState newsMemory() {
         return NotificationState.ofThisProcess();
     }
@@ -65,7 +65,7 @@ public interface StepEnvironment {
     /** The clusters. */
     Fleet fleet();
 
-    /** The other systems that are configured. */
+    /** The configured external services. */
     ExternalServices services();
 
     /** The registries that images come from. */
@@ -74,7 +74,7 @@ public interface StepEnvironment {
     /** The run that the step is part of. */
     RunRef run();
 
-    /** The run or person behind the step, as shown to others. */
+    /** The run or user that started the step, as displayed to other users. */
     default String by() {
         return ReleaseOrigin.ofRun(run().id(), run().url());
     }
@@ -82,7 +82,7 @@ public interface StepEnvironment {
     /** Clock and executor. */
     Scheduler scheduler();
 
-    /** Name of Jenkins' agent that the step holds while it runs; empty: none. */
+    /** The name of the Jenkins agent that the step occupies while it runs, if any. */
     default Optional<String> agent() {
         return Optional.empty();
     }
@@ -118,64 +118,63 @@ public interface StepEnvironment {
         return false;
     }
 
-    /** Creates ids. */
     Ids ids();
 
-    /** Whether clusters are those that a saved plan was made against. */
+    /** Whether the clusters are the ones that a saved plan was created for. */
     default boolean hasPlannedClusters() {
         return true;
     }
 
-    /** Whether the step has begun its release already, for example before a restart. */
+    /** Whether the step has already started its release, for example before a restart. */
     default boolean hasBegunRelease() {
         return false;
     }
 
-    /** What the step's run has released of an app. May read files. */
+    /** Returns the releases of an app that the step's run has started. May read files. */
     default RunReleases runReleases(String namespace, String app) {
         return RunReleases.NONE;
     }
 
-    /** Starts a release, or attaches to the one that is under way. */
+    /** Starts a release, or attaches to the one in progress. */
     Release release(ReleaseSpec spec, ReleaseHooks hooks, IfBusy ifBusy);
 
     /**
-     * Reads a text file of the workspace.
+     * Reads a text file from the workspace.
      *
      * @param path relative to the current directory
-     * @return fails with a message for the user if it cannot be read
+     * @return a future that fails with a user-facing message if the file cannot be read
      */
     CompletableFuture<String> readFile(String path);
 
     /**
-     * Writes a text file of the workspace, over one of the same name.
+     * Writes a text file to the workspace, replacing any existing file.
      *
      * @param path relative to the current directory
-     * @return fails with a message for the user if it cannot be written
+     * @return a future that fails with a user-facing message if the file cannot be written
      */
     default CompletableFuture<Void> writeFile(String path, String text) {
         return CompletableFuture.failedFuture(new IllegalStateException("no files can be written here, not " + path));
     }
 
     /**
-     * Reads a folder of the workspace, or one file, as the files of a ConfigMap.
+     * Reads a directory or a single file from the workspace as the content of a ConfigMap.
      *
      * @param path relative to the current directory
-     * @return fails with a message for the user if no ConfigMap takes what is there
+     * @return a future that fails with a user-facing message if the files cannot be stored in a ConfigMap
      */
     default CompletableFuture<ConfigFiles> readConfig(String path) {
         return CompletableFuture.failedFuture(
                 new IllegalStateException("no files are at hand here to read " + path + " from"));
     }
 
-    /** Whether the step has a block, for those that need none. */
+    /** Whether the step was called with a block. Relevant for steps whose block is optional. */
     default boolean hasBlock() {
         return false;
     }
 
     /**
-     * Whether an earlier version accepted the manifest of the release that goes on here; that one read more than
-     * {@code kubectl} does.
+     * Whether the manifest of the resumed release was accepted by an earlier plugin version, which parsed more
+     * leniently than {@code kubectl}.
      */
     default boolean hasEarlierManifest() {
         return false;
@@ -193,19 +192,19 @@ public interface StepEnvironment {
     }
 
     /**
-     * The location of a base image. A rehearsal invents one if its simulated registries do not have it.
+     * Locates a base image. A rehearsal generates the image if its simulated registries do not have it.
      *
-     * @return empty: its registry is not configured
+     * @return empty if the image's registry is not configured
      */
     default Optional<ImageLocation> base(ImageRef image) {
         return registries().reach(image).map(registry -> new ImageLocation(registry, image));
     }
 
     /**
-     * Asks people as {@code manualApproval} does with this message alone.
+     * Requests approval like {@code manualApproval} with only a message.
      *
-     * @return ends as that step would; cancelling it takes the question back. Fails if nobody can be asked, with a
-     *     message for the user
+     * @return the outcome that {@code manualApproval} would have. Cancelling the future withdraws the request. It fails
+     *     with a user-facing message if approvals are not possible here
      */
     default CompletableFuture<StepOutcome> ask(String message) {
         return CompletableFuture.failedFuture(new IllegalStateException("a step cannot ask here: " + message));
@@ -217,21 +216,21 @@ public interface StepEnvironment {
     }
 
     /**
-     * Stores a short text, not a secret, for when the step runs again after a restart of the process. Does nothing
-     * where a step ends with its process.
+     * Stores a short, non-secret string for when the step runs again after a restart of the process. Does nothing in
+     * environments where steps do not survive a restart.
      *
-     * @return completes when the text is stored
+     * @return completes when the string is stored
      */
     default CompletableFuture<Void> keep(String name, String text) {
         return CompletableFuture.completedFuture(null);
     }
 
     /**
-     * Runs the step's block once. The next run is requested only after the last one has ended.
+     * Runs the step's block once. The next run is requested only after the previous one has ended.
      *
-     * @param environment variables that the block sees
+     * @param environment the environment variables for the block
      * @param label the name of this run, such as {@code batch 2/3 gd9-a}
-     * @return how it ended; cancelling it interrupts the block, because its answer is no longer needed
+     * @return the block's verdict; cancelling the future interrupts the block
      */
     CompletableFuture<ReleaseHooks.Verdict> block(Map<String, String> environment, String label);
 }

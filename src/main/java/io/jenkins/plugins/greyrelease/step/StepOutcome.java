@@ -10,13 +10,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How a step ended.
+ * The outcome of a step.
  *
- * @param status what the outcome means for the run
- * @param reason why, if it is not a success; empty otherwise
- * @param returned what the step returns: maps, lists, strings, integers and booleans only
- * @param unreachable whether work is missing only because a cluster could not be reached. The status decides the build
- *     result, but the exit code is then the one for an open step
+ * @param status the effect on the run
+ * @param reason the reason if the step did not succeed, otherwise empty
+ * @param returned the step's return value: maps, lists, strings, integers and booleans only
+ * @param unreachable whether work is incomplete only because a cluster was unreachable. The status still decides the
+ *     build result, but the exit code is that of an open step
  */
 public record StepOutcome(Status status, Message reason, Object returned, boolean unreachable) {
 
@@ -43,16 +43,16 @@ public record StepOutcome(Status status, Message reason, Object returned, boolea
         return status == Status.OPEN || unreachable;
     }
 
-    /** What the outcome means for the run. */
+    /** The effect of an outcome on the run. */
     public enum Status {
         SUCCESS,
-        /** The run goes on and is marked unstable. */
+        /** The run continues and is marked unstable. */
         UNSTABLE,
         FAILURE,
         ABORTED,
-        /** The arguments or the preflight were refused; nothing was changed. */
+        /** The arguments were rejected or the preflight failed. Nothing was changed. */
         REFUSED,
-        /** Not ended: the release is paused, or a cluster does not answer. Run it again to go on. */
+        /** Unfinished, because the release is paused or a cluster is unreachable. Run the step again to resume. */
         OPEN;
 
         /**

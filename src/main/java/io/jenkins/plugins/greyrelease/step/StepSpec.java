@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * The declaration of a step. Arguments are checked against it, and forms and help are generated from it.
  *
- * @param name as a Jenkinsfile has it
- * @param title what the step does, such as {@code release an app in batches}
+ * @param name the name in a Jenkinsfile
+ * @param title a short description, such as {@code release an app in batches}
  * @param help one sentence
  * @param parameters in the order they are documented
  * @param first the optional parameters that forms show outside the advanced section
@@ -67,7 +67,7 @@ public record StepSpec(
         return parameter.isRequired() || first.contains(parameter);
     }
 
-    /** Why a block that is there is of no use; empty: it is. */
+    /** Returns an error message if the call has a block that these arguments would never run. */
     public Optional<String> idleBlock(boolean hasBlock, StepTask task) {
         return hasBlock && block == Block.OPTIONAL && !task.usesBlock()
                 ? Optional.of(name + ": with these arguments its block is of no use; take it out")
@@ -92,7 +92,7 @@ public record StepSpec(
         DURATION("a duration"),
         /** A count or a percentage. */
         AMOUNT("a number or a percentage"),
-        /** Text or a list of it. */
+        /** A string or a list of strings. */
         TEXTS("a list of texts"),
         /** A list of counts, percentages and {@code 'rest'}. */
         BATCHES("a list of batch sizes"),

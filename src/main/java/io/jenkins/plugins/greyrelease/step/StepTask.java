@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The task of a step that does not release anything, with valid arguments. Tasks are idempotent: after a restart of the
- * process they are simply carried out again.
+ * The work of a step that does not release anything, created from validated arguments. Tasks are idempotent, so they
+ * simply run again after a restart of the process.
  */
 public interface StepTask {
 
-    /** The namespace that the task uses; empty: no particular one, so all must be allowed. */
+    /** The namespace that the task uses. Empty if it may use any namespace, in which case all must be allowed. */
     String namespace();
 
     /** All namespaces that the task uses, if it can use several. The run must be allowed to use each of them. */
@@ -22,56 +22,57 @@ public interface StepTask {
         return List.of(namespace());
     }
 
-    /** Whether the task changes nothing and reads no cluster, so that every run may do it. */
+    /** Whether the task changes nothing and reads no cluster, so that any run may execute it. */
     default boolean onlyAsks() {
         return false;
     }
 
     /**
-     * Whether the task examines something and can fail for what it finds. Only such a task makes the block of a release
-     * count as a passed check.
+     * Whether the task inspects something and can fail because of its findings. Only such a task makes the block of a
+     * release count as a passed check.
      */
     default boolean isCheck() {
         return false;
     }
 
-    /** Whether the task runs commands of its caller in pods, so that a run needs a permission of its own. */
+    /** Whether the task runs user-supplied commands in pods, which requires a separate permission. */
     default boolean runsCommands() {
         return false;
     }
 
     /**
-     * The arguments of {@code canaryBatch}, if the step was asked for something that is done by a release: then that
-     * release takes the place of the task.
+     * The {@code canaryBatch} arguments if the requested work is done by a release. That release then replaces the
+     * task.
      */
     default Optional<Map<String, Object>> canaryBatch() {
         return Optional.empty();
     }
 
-    /** Whether these arguments have a use for a block, where the step may have one. */
+    /** For a step with an optional block, whether these arguments use the block. */
     default boolean usesBlock() {
         return true;
     }
 
-    /** The app that the task is for; empty: no particular one. */
+    /** The app that the task targets, if any. */
     Optional<String> app();
 
     /**
-     * The clusters as the arguments name them: names or {@code label:value}; empty: the task finds them itself, or
-     * needs none.
+     * The clusters given in the arguments, as names or {@code label:value}. Empty if the task selects the clusters
+     * itself or needs none.
      */
     List<String> clusters();
 
     /**
-     * The clusters that the task uses, in order; none if it needs none.
+     * Resolves the clusters that the task uses, in order. The list is empty if it needs none.
      *
-     * @return fails with a {@link RefusedException} or
-     *     {@link io.jenkins.plugins.greyrelease.plan.BadArgumentsException} that gives all reasons
+     * @return a future that fails with a {@link RefusedException} or {@link
+     *     io.jenkins.plugins.greyrelease.plan.BadArgumentsException} that lists all reasons
      */
     CompletableFuture<List<FleetMember>> members(Fleet fleet);
 
     /**
-     * The repositories that images are pushed to, each after the name of its registry, such as {@code test/shop/cart}.
+     * The repositories that the task pushes images to, each prefixed with its registry's name, such as
+     * {@code test/shop/cart}.
      *
      * @throws io.jenkins.plugins.greyrelease.image.build.BuildFailure if a registry does not exist
      */
@@ -80,11 +81,11 @@ public interface StepTask {
     }
 
     /**
-     * Prepares the task; does nothing yet.
+     * Prepares the task without starting it.
      *
-     * @param members as {@link #members} chose them
-     * @param rules have allowed everything that is known before the task begins; call them again for anything that is
-     *     found out later
+     * @param members the result of {@link #members}
+     * @param rules already checked for everything known before the start; check them again for anything discovered
+     *     later
      */
     RunningTask run(StepEnvironment host, List<FleetMember> members, TaskRunner.Rules rules);
 }

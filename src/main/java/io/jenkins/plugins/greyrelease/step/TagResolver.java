@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Makes sure that a release has one digest: looks up a tag of a configured registry once, before anything else, and
- * releases {@code repository:tag@digest} from then on. A tag that moves later changes nothing. Tags of other registries
- * stay as they are written; a log line says so if any registries are configured.
+ * Pins the image tags of a release to digests. Each tag in a configured registry is resolved once at the start, and the
+ * release then uses {@code repository:tag@digest}, so moving the tag later has no effect. Tags in other registries are
+ * left unchanged, which is logged if any registries are configured.
  */
 public final class TagResolver {
     private final StepEnvironment host;
@@ -28,9 +28,9 @@ public final class TagResolver {
     }
 
     /**
-     * The release with digests for its tags; if it is under way, with the digests that it began with.
+     * Returns the release with its tags pinned. A release in progress keeps the digests that it started with.
      *
-     * @return fails with a {@link RefusedException} that names all tags that could not be looked up
+     * @return a future that fails with a {@link RefusedException} listing all tags that could not be resolved
      */
     public static CompletableFuture<ReleaseSpec> resolved(StepEnvironment host, ReleaseSpec asked) {
         return new TagResolver(host, asked).resolved();
@@ -56,9 +56,7 @@ public final class TagResolver {
                 .thenCompose(this::kept);
     }
 
-    /**
-     * The image with the digest that this step stored before a restart of the process; otherwise the image as it is.
-     */
+    /** Returns the image with the digest that this step stored before a restart, or unchanged if none was stored. */
     private String known(String image) {
         return tag(image)
                 .flatMap(ref -> host.kept(note(ref)).map(Digest::of).map(ref::at))
@@ -66,7 +64,10 @@ public final class TagResolver {
                 .orElse(image);
     }
 
-    /** Stores the digests before anything is released: until the first cluster is locked, they are nowhere else. */
+    /**
+     * Stores the digests before anything is released, because they are recorded nowhere else until the first cluster is
+     * locked.
+     */
     private CompletableFuture<ReleaseSpec> kept(ReleaseSpec pinned) {
         CompletableFuture<Void> kept = CompletableFuture.completedFuture(null);
         for (String image : asked.change().images()) {
@@ -94,7 +95,7 @@ public final class TagResolver {
         return "digest of " + tag;
     }
 
-    /** The image, if it is a tag of a configured registry. */
+    /** Parses the image if it is an unpinned tag in a configured registry. */
     private Optional<ImageRef> tag(String image) {
         return ImageRef.parse(image)
                 .filter(ref -> ref.digest().isEmpty() && member(ref).isPresent());
@@ -111,7 +112,7 @@ public final class TagResolver {
         return begun;
     }
 
-    /** The result of one look-up. */
+    /** The result of resolving one tag. */
     private record Answer(String image, String pinned, String problem) {}
 
     private CompletableFuture<ReleaseSpec> looked(ReleaseSpec known) {

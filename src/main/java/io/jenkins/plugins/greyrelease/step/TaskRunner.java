@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Carries out a task for Jenkins or the {@code grey} command: chooses the clusters, checks that the run may use them,
- * and runs it.
+ * Runs a task for Jenkins or the {@code grey} command. It selects the clusters, checks that the run may use them, and
+ * starts the task.
  *
- * <p>Threads: {@link #start} is called once; the other methods are thread-safe.
+ * <p>Call {@link #start} once. The other methods are thread-safe.
  */
 public final class TaskRunner {
     private final StepTask task;
@@ -22,36 +22,37 @@ public final class TaskRunner {
     private RunningTask run;
     private String stoppedBy;
 
-    /** The rules about what a run may use. */
+    /** The access rules that restrict what a run may use. */
     @FunctionalInterface
     public interface Rules {
         /** Everything is allowed. */
         Rules NONE = (namespace, clusters, pushes) -> List.of();
 
         /**
-         * Every reason why the run may not use these clusters and repositories; none: it may. If both lists are empty:
-         * why the run may not change anything at all.
+         * Returns the reasons why the run may not use these clusters and repositories, or an empty list if it may. If
+         * both lists are empty, checks whether the run may change anything at all.
          *
-         * @param namespace empty: all of them
-         * @param pushes as {@link StepTask#pushes}. If clusters are given too, they are the ones that build these
-         *     images, as the fleet configures it; the run cannot choose them
+         * @param namespace empty for all namespaces
+         * @param pushes see {@link StepTask#pushes}. If clusters are given too, they are the build clusters that the
+         *     fleet configures for these images; the run cannot choose them
          */
         List<String> problems(String namespace, List<String> clusters, List<String> pushes);
     }
 
-    /** @param host the environment for the task */
     public TaskRunner(StepTask task, StepEnvironment host, Rules rules) {
         this.task = task;
         this.host = host;
         this.rules = rules;
     }
 
-    /** The task that this runner carries out. */
     public StepTask task() {
         return task;
     }
 
-    /** Carries out the task on the host's threads. The future never fails: refusals and defects are outcomes too. */
+    /**
+     * Runs the task on the host's threads. The future never fails, because rejections and bugs are also returned as
+     * outcomes.
+     */
     public CompletableFuture<StepOutcome> start() {
         host.scheduler().execute(this::choose);
         return outcome;
@@ -133,9 +134,9 @@ public final class TaskRunner {
     }
 
     /**
-     * Stops the task: it begins nothing new, and ends when the calls under way have ended.
+     * Stops the task. It starts no new calls, and ends when the calls in progress have ended.
      *
-     * @param by who or what stops it, in words
+     * @param by the user or event that stops the task, for messages
      */
     public void stop(String by) {
         RunningTask running;
@@ -154,7 +155,7 @@ public final class TaskRunner {
         }
     }
 
-    /** What the task does now, in words. */
+    /** Describes the task's current activity. */
     public synchronized String status() {
         if (outcome.isDone()) {
             return "ended";

@@ -1,10 +1,10 @@
 package io.jenkins.plugins.greyrelease.step;
 
-/** No cluster has the app that a step is for. */
+/** Thrown when no cluster has the app that a step targets. */
 public final class UnknownAppException extends RefusedException {
     private static final long serialVersionUID = 1L;
 
-    /** @param message what was looked for, and where */
+    /** @param message names the app and where it was searched for */
     public UnknownAppException(String message) {
         super(message);
     }

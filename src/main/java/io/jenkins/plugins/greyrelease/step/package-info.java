@@ -1,5 +1,5 @@
 /**
- * The steps of the plugin, independent of Jenkins: their parameters, what they need from the process that runs them,
- * how they end. Each kind of step has a folder below.
+ * The plugin's steps, independent of Jenkins: their parameters, their runtime environment and their outcomes. Each kind
+ * of step has a subpackage.
  */
 package io.jenkins.plugins.greyrelease.step;

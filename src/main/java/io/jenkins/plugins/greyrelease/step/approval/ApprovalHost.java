@@ -10,29 +10,29 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
- * Everything that an approval needs from the process that runs it: the people, where to ask them, and where to store
- * the record. The host passes votes to {@link ApprovalRun#vote}.
+ * The environment of an approval: the user directory, the display of the prompt, and the storage of the record. The
+ * host passes votes to {@link ApprovalRun#vote}.
  *
- * <p>Threads: methods are called on the threads that bring votes, and on {@link #counting}; {@link #kept} is never
- * called twice at once.
+ * <p>Methods are called on the threads that submit votes, and on {@link #counting}. {@link #kept} is never called
+ * concurrently.
  */
 public interface ApprovalHost {
 
-    /** A line for the person who reads the run's log. */
+    /** Writes a line to the run's log. */
     void log(String line);
 
     /** Clock and timers. */
     Scheduler scheduler();
 
-    /** Runs the counting of votes that a timer starts: looking people up can take a while. */
+    /** The executor for vote counting triggered by a timer, because user lookups can be slow. */
     default Executor counting() {
         return scheduler();
     }
 
-    /** Looks people up. */
+    /** The directory for looking up users. */
     ApproverDirectory people();
 
-    /** What votes are for now. */
+    /** The current subject of the vote. */
     VoteSubject ballot();
 
     /** The summary for voters, in lines of plain text. */
@@ -45,20 +45,20 @@ public interface ApprovalHost {
         return Optional.empty();
     }
 
-    /** Shows a question in place of the previous one: only one is open at a time. */
+    /** Shows a prompt and replaces the previous one. Only one prompt is open at a time. */
     void show(VoteRequest question);
 
-    /** Removes the open question. */
+    /** Removes the open prompt. */
     void hide();
 
     /**
-     * Stores the record; called when votes are asked for, and whenever it has changed.
+     * Stores the record. Called when votes are first requested, and after every change.
      *
-     * @param news the notes since the last call; none at first
+     * @param news the notes added since the last call; empty on the first call
      */
     void kept(Approval approval, List<Approval.Note> news);
 
-    /** Other places where people can vote, such as the change ticket in the arguments. */
+    /** Additional sources of votes, such as the change ticket given in the arguments. */
     default List<VoteSource> sources(ManualApprovalArgs args) {
         return List.of();
     }

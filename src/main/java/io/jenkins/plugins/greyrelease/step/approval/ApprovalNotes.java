@@ -15,9 +15,9 @@ public final class ApprovalNotes {
     private ApprovalNotes() {}
 
     /**
-     * What a vote is for.
+     * Returns the subject of a vote.
      *
-     * @param batch empty: the vote belongs to no release
+     * @param batch empty if the vote is not part of a release
      */
     public static VoteSubject ballot(Optional<EnclosingBatch> batch) {
         return batch.map(each -> new VoteSubject(
@@ -31,10 +31,11 @@ public final class ApprovalNotes {
     }
 
     /**
-     * What the records of the batch's clusters get: the newest vote, or at the end the whole approval.
+     * Builds the entry for the records of the batch's clusters. It contains the latest vote, or the whole approval once
+     * that is closed.
      *
-     * @param approval of a release
-     * @param news the notes since the last time
+     * @param approval an approval that belongs to a release
+     * @param news the notes added since the last call
      */
     public static ApprovalNote note(Approval approval, List<Approval.Note> news) {
         VoteSubject ballot = approval.ballot();

@@ -30,9 +30,9 @@ public final class ApprovalNotices {
     }
 
     /**
-     * One notification for each note.
+     * Creates one notification for each new note.
      *
-     * @param news the newest notes of the approval
+     * @param news the latest notes of the approval
      */
     public static List<Notice> noted(RunRef run, Approval approval, List<Approval.Note> news) {
         List<Approval.Note> all = approval.notes();
@@ -71,7 +71,7 @@ public final class ApprovalNotices {
                 text);
     }
 
-    /** {@code 2/3} as both numbers. */
+    /** Parses a string such as {@code 2/3} into the batch number and the batch count. */
     private static int[] batch(String ofBatches) {
         return ofBatches.matches("\\d{1,9}/\\d{1,9}")
                 ? new int[] {

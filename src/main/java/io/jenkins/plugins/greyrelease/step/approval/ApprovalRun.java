@@ -19,11 +19,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 /**
- * {@code manualApproval}: asks for one vote after the other until the approval is decided, and stores the record. No
+ * Runs {@code manualApproval}: requests one vote at a time until the approval is decided, and stores the record. No
  * thread blocks.
  *
- * <p>Thread-safe: each vote is a compare-and-set on the record, so that two votes at the same moment are both counted,
- * once.
+ * <p>Thread-safe. Each vote is a compare-and-set on the record, so that concurrent votes are each counted exactly once.
  */
 public final class ApprovalRun {
     private final ApprovalHost host;
@@ -47,18 +46,21 @@ public final class ApprovalRun {
         this.told = record.notes().size();
     }
 
-    /** The record of a new approval. */
+    /** Creates the record of a new approval. */
     public static Approval begin(String id, ManualApprovalArgs args, VoteSubject ballot, Instant now) {
         return Approval.ask(
                 id, args.message(), args.rules(), ballot, now, args.timeout().map(now::plus));
     }
 
-    /** Asks for votes, or continues after a restart. Call it once. The future never fails: problems are outcomes. */
+    /**
+     * Requests votes, or resumes after a restart. Call it once. The future never fails, because failures are returned
+     * as outcomes.
+     */
     public CompletableFuture<StepOutcome> start() {
         Approval now = record.get();
         if (now.notes().isEmpty() && !now.outcome().closed()) {
             host.log(ApprovalText.begins(now, args));
-            // the clusters know then whom the release waits for
+            // Store now, so that the records in the clusters show whose approval the release is waiting for.
             host.kept(now, List.of());
             host.warning().ifPresent(new Elsewhere()::note);
         }
@@ -71,21 +73,16 @@ public final class ApprovalRun {
         return end;
     }
 
-    /** The record. */
     public Approval approval() {
         return record.get();
     }
 
-    /** The present summary for voters, in lines of plain text. */
+    /** The current summary for voters, in lines of plain text. */
     public List<Message> briefing() {
         return host.briefing();
     }
 
-    /**
-     * Counts a vote.
-     *
-     * @return the note about it
-     */
+    /** Counts a vote and returns the notes that it produced. */
     public Message vote(Vote vote) {
         int before = record.get().notes().size();
         VoteSubject ballot = host.ballot();
@@ -98,7 +95,7 @@ public final class ApprovalRun {
                 .toList());
     }
 
-    /** Asks again if the release, the batch or the image has changed since the question was shown. */
+    /** Shows a new prompt if the release, the batch or the image has changed since the last one was shown. */
     public void recheck() {
         VoteSubject ballot = host.ballot();
         if (!ballot.equals(record.get().ballot())
@@ -108,12 +105,12 @@ public final class ApprovalRun {
         }
     }
 
-    /** Takes votes from other places than Jenkins' pages. */
+    /** Returns the receiver for votes cast outside Jenkins' pages. */
     public VoteSource.Taker elsewhere() {
         return new Elsewhere();
     }
 
-    /** Receives votes from other places. */
+    /** Receives votes from external sources. */
     private final class Elsewhere implements VoteSource.Taker {
         @Override
         public Approval approval() {
@@ -154,13 +151,17 @@ public final class ApprovalRun {
     /**
      * Ends the approval without a decision.
      *
-     * @param why in words, such as who stopped the run
+     * @param why the reason, such as who stopped the run
      */
     public void withdraw(Message why) {
         advance(approval -> approval.withdrawn(why, host.scheduler().now()));
     }
 
-    /** The next step of the record. @return whether it is closed */
+    /**
+     * Applies an update to the record atomically.
+     *
+     * @return whether the approval is closed
+     */
     private boolean advance(UnaryOperator<Approval> step) {
         Approval before;
         Approval after;
@@ -181,7 +182,7 @@ public final class ApprovalRun {
         return after.outcome().closed();
     }
 
-    /** Stores the present record, with changes that another thread has just made. */
+    /** Logs new notes and stores the current record, including concurrent changes by other threads. */
     private synchronized void tell() {
         Approval now = record.get();
         if (now.notes().size() > told) {
@@ -209,7 +210,7 @@ public final class ApprovalRun {
         end.complete(outcome(closed));
     }
 
-    /** The question without what takes a while to find out, such as who wrote what is released. */
+    /** Returns the prompt without the details that are slow to compute, such as the commit authors. */
     public VoteRequest inShort() {
         return question(record.get(), List.of());
     }
@@ -221,7 +222,7 @@ public final class ApprovalRun {
         told.addAll(host.briefing());
         host.show(question(now, told));
         if (record.get().outcome().closed()) {
-            // the approval was decided while the question was being shown
+            // The approval was decided while the prompt was being shown.
             host.hide();
         }
     }
@@ -239,7 +240,7 @@ public final class ApprovalRun {
     private void look(Instant when) {
         Duration left = Duration.between(host.scheduler().now(), when);
         later(left.isNegative() ? Duration.ZERO : left, () -> {
-            // the wall clock may have been set back; this much time has really passed
+            // The wall clock may have been set back, but the timer shows that the time has passed.
             Instant now = host.scheduler().now();
             Instant reached = now.isBefore(when) ? when : now;
             advance(approval -> approval.look(reached, host.people()));

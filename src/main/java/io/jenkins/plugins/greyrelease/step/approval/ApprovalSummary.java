@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The summary for voters, in a few lines of plain text: how far the release is, how the batch and the check before it
- * went, what is new in the pods, and the commits.
+ * Builds the plain-text summary for voters: the progress of the release, the results of the batch and the previous
+ * check, the changes to the pods, and the commits.
  */
 public final class ApprovalSummary {
     private static final int MOST_CLUSTERS = 10;
@@ -35,15 +35,16 @@ public final class ApprovalSummary {
 
     private ApprovalSummary() {}
 
-    /** A commit that this release brings; the message is its first line. */
+    /** A commit in this release. The message is only the subject line. */
     public record Commit(String id, String author, String message) {}
 
     /**
-     * The lines.
+     * Returns the lines of the summary.
      *
-     * @param release with the batch to approve; empty: there is none, or it is not under way in this process
+     * @param release the release whose batch needs approval; empty if there is none, or if it is not running in this
+     *     process
      * @param warning see {@link ApprovalHost#warning}
-     * @param commits the newest first
+     * @param commits newest first
      */
     public static List<Message> of(
             Optional<Release> release, VoteSubject ballot, Optional<Message> warning, List<Commit> commits) {
@@ -68,8 +69,8 @@ public final class ApprovalSummary {
     }
 
     /**
-     * How far the clusters are; in a large fleet first those that the vote is for, then others in which something
-     * happens.
+     * Describes the progress of each cluster. In a large fleet, the clusters that the vote is for come first, followed
+     * by paused and active ones.
      */
     static List<Message> standings(List<ClusterPicture> clusters, VoteSubject ballot) {
         Set<String> asked = Set.copyOf(clusters(ballot));
@@ -125,7 +126,9 @@ public final class ApprovalSummary {
                 cluster.message());
     }
 
-    /** How the batch to approve went, the last check before it, and all warnings since the release began. */
+    /**
+     * Describes the result of the batch to approve, the last check before it, and the latest warnings of the release.
+     */
     static List<Message> course(List<ReleaseEvent> soFar, VoteSubject ballot) {
         List<String> clusters = clusters(ballot);
         List<Message> lines = new ArrayList<>();
@@ -185,7 +188,7 @@ public final class ApprovalSummary {
                 .reduce((before, next) -> next);
     }
 
-    /** How long the batch took since the event {@code begin}; empty if unknown. */
+    /** Appends the time between the {@code begin} and {@code end} events to the line, if it is known. */
     private static Message after(List<ReleaseEvent> soFar, Kind begin, ReleaseEvent end, Message line) {
         return soFar.stream()
                 .filter(event -> event.kind() == begin

@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The texts of an approval, and its result for a Jenkinsfile. */
+/** Builds the messages of an approval and its return value for a Jenkinsfile. */
 final class ApprovalText {
     private ApprovalText() {}
 
@@ -57,7 +57,7 @@ final class ApprovalText {
         return Message.plain(approval.message().strip().lines().toList());
     }
 
-    /** What voters should know before they answer. */
+    /** The details that voters see below the question. */
     static List<Message> briefing(Approval approval, ManualApprovalArgs args, List<Message> briefing) {
         List<Message> asked = lines(approval);
         List<Message> lines = new ArrayList<>(asked.subList(1, asked.size()));
@@ -74,7 +74,7 @@ final class ApprovalText {
         return lines;
     }
 
-    /** A line for those who have not voted. */
+    /** The log line that reminds approvers of missing votes. */
     static String reminder(Approval approval, Instant now) {
         return "still waiting for approval after " + Durations.shown(minutes(approval.asked(), now)) + ": "
                 + approval.message() + " (" + approval.words()
@@ -88,7 +88,7 @@ final class ApprovalText {
         return Duration.ofMinutes(Math.max(0, Duration.between(from, to).toMinutes()));
     }
 
-    /** What the step returns: maps, lists, texts and booleans. */
+    /** The step's return value, built from maps, lists, strings and booleans. */
     static Map<String, Object> result(Approval approval) {
         Map<String, Object> result = new LinkedHashMap<>();
         List<Vote> votes = approval.votes();

@@ -12,16 +12,16 @@ public final class ApprovalTickets {
     private ApprovalTickets() {}
 
     /**
-     * The ticket that the arguments of an approval name, as a place where people vote; empty: they name none.
+     * Returns the ticket named in the approval's arguments as a source of votes, or an empty list if none is named.
      *
-     * @param services supplies the present configuration
+     * @param services supplies the current configuration
      */
     public static List<VoteSource> of(
             ManualApprovalArgs args, Supplier<ExternalServices> services, RunRef run, Ids ids, ApprovalHost host) {
         return TicketWatch.named(args, services, run, ids, host);
     }
 
-    /** Why the ticket in the arguments cannot be used; empty: it can, or there is none. */
+    /** Returns an error message if the arguments name a ticket that cannot be used. */
     public static Optional<String> objection(ManualApprovalArgs args, ExternalServices services) {
         return args.ticket()
                 .filter(ticket -> services.jira().isEmpty())

@@ -14,17 +14,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Turns a click on a button in a chat into a vote. It counts for what the message with the button asked, and only if an
- * administrator has said who the account is.
+ * Converts a button click in a chat to a vote. The vote applies only to the question in the message with that button,
+ * and only if an administrator has mapped the chat account to a user.
  */
 public final class ClickedVote {
     private ClickedVote() {}
 
     /**
-     * The accounts of the notification that posted the button. A button of an older version names no notification, and
-     * a notification may have been renamed; then the first one that knows the user applies.
+     * Returns the account mapping of the notification that posted the button. Buttons from older versions name no
+     * notification, and a notification may have been renamed. In those cases, the first mapping that contains the user
+     * applies.
      *
-     * @param signers the notifications whose secret has signed the click
+     * @param signers the notifications whose secret matches the click's signature
      */
     public static Map<String, String> accounts(SlackClick click, List<NotifySpec> signers) {
         return Stream.concat(
@@ -37,9 +38,9 @@ public final class ClickedVote {
     }
 
     /**
-     * Passes the vote on, or notes why it does not count: the note reaches the chat as an event.
+     * Submits the vote, or adds a note that explains why it does not count. The note reaches the chat as an event.
      *
-     * @param accounts user ids here by ids of accounts in Slack
+     * @param accounts maps Slack account IDs to local user IDs
      */
     public static void tell(
             SlackClick click,

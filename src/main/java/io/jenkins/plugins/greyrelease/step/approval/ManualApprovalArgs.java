@@ -18,12 +18,11 @@ import java.util.Optional;
  * The arguments of {@code manualApproval}.
  *
  * @param message the question
- * @param rules the rules for votes
- * @param comment whether a vote has one
- * @param timeout how long to wait; empty: for ever
- * @param onTimeout what happens then
- * @param reminders how often to remind of missing votes; empty: never
- * @param ticket whose status changes are votes too, and which gets the question and the result as comments
+ * @param comment whether a vote has a comment
+ * @param timeout how long to wait, or empty to wait forever
+ * @param reminders the interval between reminders, or empty for none
+ * @param ticket a ticket whose status changes also count as votes, and which receives the question and the result as
+ *     comments
  */
 public record ManualApprovalArgs(
         String message,
@@ -112,26 +111,25 @@ public record ManualApprovalArgs(
 
     /** Whether a vote has a comment. */
     public enum Comment {
-        /** There is no field for it. */
+        /** The prompt has no comment field. */
         NONE,
         OPTIONAL,
         /** A yes without a comment does not count. */
         REQUIRED
     }
 
-    /** What happens if the approval is not given in time. */
+    /** The action to take when the approval times out. */
     public enum OnTimeout {
-        /** As if somebody had stopped the run: {@code onAbort} of a release follows. */
+        /** Aborts as if a user had stopped the run, which triggers the release's {@code onAbort}. */
         ABORT,
-        /** The step fails: {@code onFailure} of a release follows. */
+        /** Fails the step, which triggers the release's {@code onFailure}. */
         FAIL
     }
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static ManualApprovalArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);

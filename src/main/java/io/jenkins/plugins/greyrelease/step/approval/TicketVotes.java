@@ -15,17 +15,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Turns status changes of a change ticket into votes. Somebody who moves the ticket to an approving status, after the
- * question was written to it, votes yes; the vote counts as long as the ticket stays in such a status. Somebody who
- * moves it to a declining status votes no.
+ * Converts status changes of a change ticket to votes. Only changes made after the question was posted on the ticket
+ * count. Moving the ticket to an approving status is a yes vote, which lasts while the ticket stays in such a status.
+ * Moving it to a declining status is a no vote.
  *
- * <p>Example, with {@code Approved} and {@code Rejected}, with the question at 9:00: alice moves the ticket to Approved
- * at 8:55: that was for something else. She moves it to Open and to Approved again at 9:10: one yes, hers. bob moves it
- * to Open at 9:20: her vote is withdrawn.
+ * <p>Example, with statuses {@code Approved} and {@code Rejected}, and the question posted at 9:00: alice moves the
+ * ticket to Approved at 8:55, which does not count. She moves it to Open and back to Approved at 9:10, which counts as
+ * her yes. bob moves it to Open at 9:20, which withdraws her vote.
  *
- * @param issue the ticket, as the Jenkinsfile names it
- * @param approved names of statuses, in any case
- * @param declined likewise
+ * @param issue the ticket key as given in the Jenkinsfile
+ * @param approved the names of approving statuses, case-insensitive
+ * @param declined the names of declining statuses, case-insensitive
  */
 public record TicketVotes(String issue, List<String> approved, List<String> declined) {
 
@@ -35,17 +35,17 @@ public record TicketVotes(String issue, List<String> approved, List<String> decl
     }
 
     /**
-     * The input for reading the ticket once.
+     * The context for one poll of the ticket.
      *
-     * @param asked the approval whose question the ticket shows: its status changes are votes on that
-     * @param since since when the ticket shows the question, by Jira's clock
-     * @param own our own account in Jira: its changes are not votes
-     * @param accounts user ids here, see {@link ExternalServices#accounts}
-     * @param now by our own clock
+     * @param asked the approval whose question the ticket shows, and to which its status changes apply
+     * @param since when the question was posted, by Jira's clock
+     * @param own the plugin's Jira account, whose changes are not votes
+     * @param accounts see {@link ExternalServices#accounts}
+     * @param now the current time by the local clock
      */
     record Look(Approval asked, Instant since, JiraUser own, Map<String, String> accounts, Instant now) {}
 
-    /** Passes the votes in the ticket's history on. Safe to repeat: a vote that was passed on before is ignored. */
+    /** Submits the votes in the ticket's history. Idempotent, because votes that were already submitted are ignored. */
     void tell(TicketHistory history, Look look, VoteSource.Taker taker, ApproverDirectory people) {
         List<StatusChange> changes = history.changes();
         for (int i = 0; i < changes.size(); i++) {
@@ -96,25 +96,25 @@ public record TicketVotes(String issue, List<String> approved, List<String> decl
             }
             return;
         }
-        // one change is one vote, even if its account is mapped to another user by now
+        // One status change is one vote, even if its account has since been mapped to another user.
         counted.filter(before -> !people.key(before).equals(people.key(person.get())))
                 .ifPresent(before -> taker.takenBack(
                         from(change), account(change.by()).words() + " is " + person.get() + " here by now"));
-        // Jira's clock may be ahead of ours
+        // Jira's clock may be ahead of the local clock.
         Instant at = change.at().isAfter(look.now()) ? look.now() : change.at();
         taker.vote(
                 new Vote(person.get(), yes, at, "", from(change), look.asked().ballot()));
     }
 
-    /** The user's account: as an administrator has mapped it, otherwise as Jira gives it. */
+    /** Returns the local account that an administrator mapped the user to, or else the account as Jira reports it. */
     private static Account here(JiraUser user, Map<String, String> accounts) {
         String person = accounts.get(key(user));
         return person == null ? account(user) : new Account(person, "", user.shown());
     }
 
     /**
-     * The name of an account in the configuration: the login name or, in Cloud, which does not show those, the
-     * account's id.
+     * Returns the key of an account in the configuration: the login name, or the account ID in Jira Cloud, which hides
+     * login names.
      */
     private static String key(JiraUser user) {
         return user.name().isEmpty() ? user.id() : user.name();

@@ -20,11 +20,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Watches a change ticket for votes: writes the question into the run's comment there, then reads the ticket's status
- * regularly. Logs a problem once and goes on; votes from other places count meanwhile.
+ * Watches a change ticket for votes. It posts the question in the run's comment on the ticket, then polls the ticket's
+ * history. A failure is logged once and polling continues; votes from other sources still count meanwhile.
  *
- * <p>Threads: no thread blocks between two reads. Everything happens one after the other on the scheduler's threads;
- * people are looked up where votes are counted.
+ * <p>No thread blocks between polls. The work runs serially on the scheduler's threads, except for user lookups, which
+ * run on the host's vote-counting executor.
  */
 final class TicketWatch implements VoteSource.Watch {
     private static final Duration FIRST = Duration.ofSeconds(10);
@@ -46,9 +46,9 @@ final class TicketWatch implements VoteSource.Watch {
     private volatile boolean over;
 
     /**
-     * The ticket and how to read it.
+     * The ticket and the services needed to read it.
      *
-     * @param votes turns status changes into votes
+     * @param votes converts status changes to votes
      */
     private record Place(Supplier<ExternalServices> services, RunRef run, Ids ids, TicketVotes votes) {
         Jira jira() {
@@ -68,9 +68,9 @@ final class TicketWatch implements VoteSource.Watch {
     }
 
     /**
-     * The ticket in the arguments of an approval, if they name one.
+     * Returns the ticket named in the approval's arguments as a source of votes, if there is one.
      *
-     * @param services supplies the present configuration
+     * @param services supplies the current configuration
      */
     static List<VoteSource> named(
             ManualApprovalArgs args, Supplier<ExternalServices> services, RunRef run, Ids ids, ApprovalHost host) {
@@ -105,7 +105,7 @@ final class TicketWatch implements VoteSource.Watch {
             if (next != null) {
                 next.cancel();
             }
-            // the ticket has shown the question, so it gets the result too
+            // The question was posted on the ticket, so post the result too.
             if (cloud != null && closed.shown().containsKey(issue())) {
                 CompletableFuture.completedFuture(null)
                         .thenCompose(now -> say("[" + closed.code() + "] " + closed.words()))
@@ -166,7 +166,7 @@ final class TicketWatch implements VoteSource.Watch {
                         serial));
     }
 
-    /** Since when the ticket shows the question; writes the question first if it does not. */
+    /** Returns when the question was posted on the ticket, and posts it first if necessary. */
     private CompletableFuture<Instant> seen(Approval asked) {
         Instant since = asked.shown().get(issue());
         if (since != null) {

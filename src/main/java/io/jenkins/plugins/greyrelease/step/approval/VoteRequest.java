@@ -9,15 +9,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The question that asks for one vote.
+ * A prompt for one vote.
  *
  * @param question one line
- * @param briefing what voters should know, in lines of plain text
- * @param number counted from 1 within the approval, since each vote has its own question; the same when it is asked
- *     again after a restart
- * @param ballot what the answer is for
- * @param rules who may answer
- * @param comment whether the answer has one
+ * @param briefing details for voters, in lines of plain text
+ * @param number the prompt's number within the approval, from 1. Each vote has its own prompt, and a prompt keeps its
+ *     number after a restart
+ * @param ballot the subject of the vote
+ * @param rules determine who may vote
+ * @param comment whether the vote has a comment
  */
 public record VoteRequest(
         Message question,
@@ -30,7 +30,7 @@ public record VoteRequest(
         briefing = List.copyOf(briefing);
     }
 
-    /** All of it, in lines of plain text. */
+    /** Returns the question and the briefing as multi-line plain text. */
     public String message() {
         return Stream.concat(Stream.of(question), briefing.stream())
                 .map(Message::text)

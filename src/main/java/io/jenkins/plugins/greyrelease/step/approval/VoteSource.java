@@ -6,34 +6,42 @@ import io.jenkins.plugins.greyrelease.approval.VoteSubject;
 import io.jenkins.plugins.greyrelease.runtime.Message;
 import java.time.Instant;
 
-/** A place outside the run where people vote, such as a change ticket. */
+/** An external source of votes, such as a change ticket. */
 @FunctionalInterface
 public interface VoteSource {
 
-    /** Begins to watch for votes on an approval, from its start or after a restart. */
+    /** Starts watching for votes, when the approval starts or after a restart. */
     Watch watch(Taker taker);
 
-    /** A watch that is under way. Thread-safe, never blocks. */
+    /** An active watch. Thread-safe and non-blocking. */
     interface Watch {
-        /** Called when the question has changed: show it again. */
+        /** Called when the question has changed and must be shown again. */
         void changed();
 
         /** Called when the approval is decided or withdrawn. */
         void end(Approval closed);
     }
 
-    /** Receives the votes. Thread-safe; may take a while, because people are looked up. */
+    /** Receives the votes. Thread-safe. Calls may be slow, because they look up users. */
     interface Taker {
-        /** The record. */
+        /** Returns the current record of the approval. */
         Approval approval();
 
-        /** Called when the place shows the question. @param ballot ignored if the question has changed since */
+        /**
+         * Called when the source has started to show the question.
+         *
+         * @param ballot the subject that is shown; the call is ignored if the subject has changed since
+         */
         void seen(VoteSubject ballot, String place, Instant since);
 
-        /** Counts a vote. Ignores one that the same place and person gave before, perhaps before a restart. */
+        /** Counts a vote. Ignores a duplicate from the same source and user, even across a restart. */
         void vote(Vote vote);
 
-        /** Called when a vote was withdrawn where it was given. @param from see {@link Vote#from} */
+        /**
+         * Called when a vote was withdrawn at its source.
+         *
+         * @param from see {@link Vote#from}
+         */
         void takenBack(String from, String why);
 
         /** Adds a line to the record and the log, once. */

@@ -1,2 +1,2 @@
-/** {@code manualApproval}. */
+/** The {@code manualApproval} step. */
 package io.jenkins.plugins.greyrelease.step.approval;

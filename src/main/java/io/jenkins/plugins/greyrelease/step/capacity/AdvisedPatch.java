@@ -19,21 +19,21 @@ import java.util.concurrent.CompletableFuture;
 
 /** The patch that {@code capacityAdvice} releases with {@code apply}. */
 public final class AdvisedPatch {
-    /** In {@code canaryBatch(patch: [capacityAdvice: …])}, with the arguments of the step. */
+    /** The key in {@code canaryBatch(patch: [capacityAdvice: …])}. Its value holds the step's arguments. */
     public static final String KEY = "capacityAdvice";
 
     private static final String KEPT = "advised";
-    /** A step that an earlier version started has not stored this. */
+    /** Absent for steps that an earlier plugin version started. */
     private static final String KEPT_BASIS = "advisedFor";
 
     private AdvisedPatch() {}
 
     /**
-     * Asks clusters and Prometheus what the app should request. A step that runs again after a restart gets what was
-     * found before: the same must be released.
+     * Computes the app's recommended requests from the clusters and Prometheus. After a restart, returns the stored
+     * result, because the resumed release must use the same patch.
      *
-     * @param clusters of the release, as its arguments name them; those in {@code args} are ignored
-     * @return fails with a {@link RefusedException} if nothing is to be released, or too little is known
+     * @param clusters the clusters in the release's arguments; those in {@code args} are ignored
+     * @return a future that fails with a {@link RefusedException} if there is nothing to release or too little data
      */
     public static CompletableFuture<TemplatePatch> of(
             StepEnvironment host, CapacityAdviceArgs args, List<String> clusters) {
@@ -82,7 +82,7 @@ public final class AdvisedPatch {
         if (obstacle.isEmpty()) {
             return advice;
         }
-        // After a kill the template may fit already, although the release has not ended.
+        // If the process was killed, the template may already match the advice although the release has not ended.
         List<String> releases = advice.basis().releases();
         throw new RefusedException(
                 releases.isEmpty()

@@ -28,13 +28,14 @@ import java.util.regex.Pattern;
 /**
  * The arguments of {@code capacityAdvice}.
  *
- * @param namespace empty: all
- * @param clusters names or {@code label:value}, in order; empty: all
- * @param files for the report: their endings say what becomes of it
- * @param source name of the servers that are asked; empty: the usual ones
- * @param clusterLabel by which a server tells clusters apart
- * @param zone whose clock hours are of
- * @param canaryBatch the arguments of that step that bring the new requests of one app; empty: nothing is released
+ * @param namespace empty for all namespaces
+ * @param clusters names or {@code label:value}, in order; empty for all clusters
+ * @param files the report files; each extension determines the format
+ * @param source the name of the metrics source, or empty for the default
+ * @param clusterLabel the Prometheus label that identifies the cluster
+ * @param zone the time zone for hours in the report
+ * @param canaryBatch the {@code canaryBatch} arguments that release the new requests of one app, or empty if nothing is
+ *     released
  */
 public record CapacityAdviceArgs(
         String namespace,
@@ -87,10 +88,9 @@ public record CapacityAdviceArgs(
     }
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static CapacityAdviceArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
@@ -107,7 +107,7 @@ public record CapacityAdviceArgs(
         ZoneId zone = reader.get(ZONE);
         reader.get(FAIL_ON_UNSTABLE);
         reader.end();
-        // what it should request is asked when the release begins
+        // The recommended requests are computed when the release starts.
         Optional<Map<String, Object>> release = app.map(name -> ProposedRelease.of(
                 reader, name, new LinkedHashMap<>(Map.of(AdvisedPatch.KEY, new LinkedHashMap<>(given)))));
         return new CapacityAdviceArgs(
@@ -149,7 +149,7 @@ public record CapacityAdviceArgs(
                 namespace.isEmpty() ? fleet.select(clusters) : ClusterChoice.open(fleet, clusters, namespace));
     }
 
-    /** Only reads; a release begins by {@link #canaryBatch}. */
+    /** This task only reads. A release is started through {@link #canaryBatch} instead. */
     @Override
     public RunningTask run(StepEnvironment host, List<FleetMember> members, TaskRunner.Rules rules) {
         return new CapacityAdviceRun(host, this, members);

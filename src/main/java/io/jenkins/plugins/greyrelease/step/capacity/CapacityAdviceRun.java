@@ -26,9 +26,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * {@code capacityAdvice}: reads requests and metrics, and reports. Changes nothing.
+ * Runs {@code capacityAdvice}: reads resource requests and metrics, and writes a report. Changes nothing.
  *
- * <p>Threads: as the host's.
+ * <p>Runs on the host's threads.
  */
 final class CapacityAdviceRun extends AbstractTask {
     private final CapacityAdviceArgs args;
@@ -58,7 +58,7 @@ final class CapacityAdviceRun extends AbstractTask {
         return outcome;
     }
 
-    /** @throws RefusedException if no Prometheus is configured, or nobody can tell which one is meant */
+    /** @throws RefusedException if no Prometheus is configured, or the choice of server is ambiguous */
     static CapacitySurvey survey(StepEnvironment host, CapacityAdviceArgs args, Consumer<String> status) {
         MetricServers servers;
         try {
@@ -76,7 +76,7 @@ final class CapacityAdviceRun extends AbstractTask {
                 status);
     }
 
-    /** A server that answers late is asked again for minutes: somebody may wonder. */
+    /** Logs retries, because a slow server is retried for minutes and the step would appear to hang. */
     private static MetricServer telling(MetricServer server, StepEnvironment host) {
         return new MetricServer(
                 server.url(),

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What a file of the report is, by the end of its name. */
+/** The format of a report file, determined by its extension. */
 enum ReportForm {
     HTML(CapacityPage::html),
     CSV(CapacityTable::csv);

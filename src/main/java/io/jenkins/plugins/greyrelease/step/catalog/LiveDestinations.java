@@ -30,11 +30,10 @@ public final class LiveDestinations {
     private final Extensions extensions;
 
     /**
-     * @param builders of clients, each with the proxy to use
-     * @param logins supplies logins by the id of the credentials; may throw an {@link IllegalStateException} with a
-     *     message for people
-     * @param secrets supplies the secrets that sign bodies, likewise
-     * @param extensions forms of notifications
+     * @param builders supplies HTTP client builders with the proxy configured
+     * @param logins looks up credentials by ID; may throw an {@link IllegalStateException} with a user-facing message
+     * @param secrets looks up signing secrets by ID, and may throw in the same way
+     * @param extensions provides the notification formats
      */
     public LiveDestinations(
             Supplier<HttpClient.Builder> builders,
@@ -50,17 +49,16 @@ public final class LiveDestinations {
     }
 
     /**
-     * The destinations as they are configured now.
+     * Returns the currently configured destinations.
      *
-     * @param byWay anything else that the connections depend on, such as a proxy: if it changes, all clients are
-     *     created again
+     * @param byWay other settings that connections depend on, such as a proxy; all clients are recreated when this
+     *     value changes
      */
     public List<Destination> of(FleetSpec fleet, Object byWay) {
         clients.forgotten(byWay);
         return fleet.notifications().stream().map(this::of).toList();
     }
 
-    /** One of them. */
     public Destination of(NotifySpec spec) {
         Optional<String> credentials = spec.credentials();
         return new Destination(

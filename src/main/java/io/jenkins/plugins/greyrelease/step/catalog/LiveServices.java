@@ -33,8 +33,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The clients of SonarQube, Jira, GitLab, Prometheus and the like. The configuration may change at any time. Connects
- * only when a step needs them.
+ * Creates the clients for SonarQube, Jira, GitLab, Prometheus and other services. The configuration may change at any
+ * time. A client connects only when a step uses it.
  *
  * <p>Thread-safe.
  */
@@ -47,10 +47,10 @@ public final class LiveServices {
     private final KeyedMutex turns = new KeyedMutex();
 
     /**
-     * @param builders of clients, each with the proxy to use
-     * @param logins supplies logins by the id of the credentials, each time one is needed; may throw an
-     *     {@link IllegalStateException} with a message for people
-     * @param extensions kinds of servers that have metrics
+     * @param builders supplies HTTP client builders with the proxy configured
+     * @param logins looks up credentials by ID on each use; may throw an {@link IllegalStateException} with a
+     *     user-facing message
+     * @param extensions provides the types of metrics source
      */
     public LiveServices(
             Supplier<HttpClient.Builder> builders,
@@ -71,10 +71,10 @@ public final class LiveServices {
     }
 
     /**
-     * The systems as they are configured now.
+     * Returns the currently configured services.
      *
-     * @param byWay anything else that the connections depend on, such as a proxy: if it changes, all clients are
-     *     created again
+     * @param byWay other settings that connections depend on, such as a proxy; all clients are recreated when this
+     *     value changes
      */
     public synchronized ExternalServices of(FleetSpec fleet, Object byWay) {
         clients.forgotten(byWay);
@@ -97,7 +97,7 @@ public final class LiveServices {
         return Stream.concat(prometheus, others).toList();
     }
 
-    /** Extensions that a fleet names and that are not there, with where it names them. */
+    /** Returns an error message for each extension that the fleet configuration refers to but that is not installed. */
     public static List<String> missing(FleetSpec fleet, Extensions extensions) {
         List<String> problems = new ArrayList<>();
         fleet.metrics()
@@ -125,7 +125,7 @@ public final class LiveServices {
         }
     }
 
-    /** @param system for messages */
+    /** @param system the name of the service in messages */
     private MetricServers metrics(MetricsSpec spec, String system) {
         return new MetricServers(
                 spec.name(),
@@ -140,7 +140,7 @@ public final class LiveServices {
         return new Sonar(spec.url(), login(spec), client(spec), deliveries, ids);
     }
 
-    /** SonarQube and Jira Data Center take a token as it is; what SonarQube makes of it, {@link Sonar} says. */
+    /** Tokens are passed on unchanged for SonarQube and Jira Data Center. See {@link Sonar} for how it sends them. */
     private Supplier<ServiceLogin> login(ServiceSpec spec) {
         Optional<String> id = spec.credentials();
         return () -> {

@@ -6,12 +6,12 @@ import io.jenkins.plugins.greyrelease.step.StepSpec;
 import java.util.List;
 import java.util.Map;
 
-/** The arguments of any step that this version carries out, by the step's name. */
+/** Validates individual arguments of any step. */
 public final class StepArguments {
     private StepArguments() {}
 
     /**
-     * The problems with a single argument, for a form.
+     * Returns the problems with a single argument, for form validation.
      *
      * @param name one of the step's parameters
      * @param value as a Jenkinsfile would give it
@@ -21,7 +21,7 @@ public final class StepArguments {
             StepCatalog.check(step, Map.of(name, value));
             return List.of();
         } catch (BadArgumentsException e) {
-            // whether it goes together with others shows only where all of them are known
+            // Conflicts with other arguments can be detected only when all arguments are known.
             return e.problemsAlone().stream()
                     .filter(problem -> problem.parameter().equals(name))
                     .map(Problem::text)

@@ -37,7 +37,7 @@ public final class StepCatalog {
     /** Rolls an app back to an earlier version. */
     public static final StepSpec ROLLBACK = RollbackArgs.SPEC;
 
-    /** Waits until people approve. */
+    /** Waits for approval. */
     public static final StepSpec MANUAL_APPROVAL = ManualApprovalArgs.SPEC;
 
     /** Copies an image to other registries. */
@@ -83,11 +83,11 @@ public final class StepCatalog {
     private StepCatalog() {}
 
     /**
-     * A step.
+     * A step and its argument parser.
      *
-     * @param arguments reads the arguments; throws {@link io.jenkins.plugins.greyrelease.plan.BadArgumentsException}
-     *     with everything that is wrong
-     * @param task the same for a step that is a task; empty for releases and approvals
+     * @param arguments parses the arguments; throws {@link io.jenkins.plugins.greyrelease.plan.BadArgumentsException}
+     *     listing all problems
+     * @param task the same parser if the step is a task; empty for releases and approvals
      */
     private record Entry(
             StepSpec spec,
@@ -107,7 +107,6 @@ public final class StepCatalog {
         return STEPS.stream().map(Entry::spec).toList();
     }
 
-    /** The step of this name. */
     public static Optional<StepSpec> named(String name) {
         return entry(name).map(Entry::spec);
     }
@@ -123,15 +122,15 @@ public final class StepCatalog {
     }
 
     /**
-     * Reads the arguments of any step.
+     * Validates the arguments of any step.
      *
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static void check(StepSpec step, Map<String, Object> given) {
         entry(step.name()).orElseThrow().arguments().apply(given);
     }
 
-    /** Reads the arguments of a step; empty if the step releases something. */
+    /** Parses the arguments of a step into a task. Returns empty for releases and approvals. */
     public static Optional<StepTask> task(StepSpec step, Map<String, Object> given) {
         return entry(step.name()).flatMap(Entry::task).map(reader -> reader.apply(given));
     }

@@ -1,2 +1,2 @@
-/** The list of all steps, and the systems that they reach. */
+/** The catalog of all steps, and the clients for the external services that they use. */
 package io.jenkins.plugins.greyrelease.step.catalog;

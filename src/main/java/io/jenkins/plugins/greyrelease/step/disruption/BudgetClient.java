@@ -24,7 +24,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reads the budgets of one cluster and writes repairs to it. Futures fail as those of {@link Cluster} do. */
+/**
+ * Reads and repairs the PodDisruptionBudgets of one cluster. Futures fail in the same way as those of {@link Cluster}.
+ */
 final class BudgetClient {
     private final Cluster cluster;
     private final PdbGuardArgs args;
@@ -78,8 +80,8 @@ final class BudgetClient {
     }
 
     /**
-     * None if the account may not read them, as with roles of earlier versions: budgets are then judged without, and
-     * {@link #remark} says so.
+     * Returns an empty list if the account may not list autoscalers, as with the RBAC roles of earlier versions.
+     * Budgets are then evaluated without autoscalers, and {@link #remark} reports that.
      */
     private <T extends HasMetadata> CompletableFuture<List<T>> autoscalers(Kind<T> kind) {
         return all(kind).exceptionally(failure -> {
@@ -99,7 +101,7 @@ final class BudgetClient {
         return namespaceEmpty;
     }
 
-    /** What could not be read and does not stop the step; empty: nothing. */
+    /** A warning about data that could not be read but is not essential, or empty if there is none. */
     String remark() {
         return remark;
     }
@@ -108,7 +110,7 @@ final class BudgetClient {
         return cluster.list(kind, args.namespace(), Selector.EVERYTHING).thenApply(Listing::items);
     }
 
-    /** Tests a repair with a server-side dry run, which includes rights, quota and webhooks. */
+    /** Tests a repair with a server-side dry run, which covers permissions, quota and webhooks. */
     CompletableFuture<Void> tryOut(BudgetRepair repair) {
         return repair instanceof BudgetRepair.Remove ? mayDelete(repair.name()) : write(repair, WriteOptions.DRY_RUN);
     }

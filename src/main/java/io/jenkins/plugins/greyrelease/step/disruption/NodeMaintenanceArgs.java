@@ -24,14 +24,14 @@ import java.util.regex.Pattern;
 /**
  * The arguments of {@code nodeMaintenance}.
  *
- * @param cluster its name, or a {@code label:value} that selects one
+ * @param cluster a cluster name, or a {@code label:value} that selects one cluster
  * @param nodes names, or labels such as {@code pool=blue}
- * @param maxParallel nodes in one round at most
+ * @param maxParallel the maximum number of nodes in one round
  * @param drainTimeout how long the drain of a round may take
  * @param pods which pods are evicted, and how
- * @param readyTimeout how long nodes may take to be ready after the block
- * @param reboots whether the block reboots the nodes; empty: unknown
- * @param dryRun whether to say only what would be done
+ * @param readyTimeout how long nodes may take to become Ready after the block
+ * @param reboots whether the block reboots the nodes, or empty if unknown
+ * @param dryRun whether to only log the plan
  */
 public record NodeMaintenanceArgs(
         String cluster,
@@ -110,7 +110,7 @@ public record NodeMaintenanceArgs(
             .first(MAX_PARALLEL, DRY_RUN)
             .block(StepSpec.Block.REQUIRED);
 
-    /** The words of {@code emptyDir}. */
+    /** The allowed values of {@code emptyDir}. */
     private enum EmptyDir {
         REFUSE,
         DELETE
@@ -121,10 +121,9 @@ public record NodeMaintenanceArgs(
     }
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static NodeMaintenanceArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
@@ -148,7 +147,7 @@ public record NodeMaintenanceArgs(
                 reader.get(EMPTY_DIR) == EmptyDir.DELETE, reader.get(FORCE), gracePeriod, selector, Optional.empty());
     }
 
-    /** Empty: nodes have pods of all namespaces. */
+    /** Returns an empty string, because nodes run pods of all namespaces. */
     @Override
     public String namespace() {
         return "";
@@ -187,9 +186,9 @@ public record NodeMaintenanceArgs(
     }
 
     /**
-     * The maintenance of this cluster.
+     * Creates the maintenance spec for the named cluster.
      *
-     * @param agent on which the step runs; empty: none
+     * @param agent the Jenkins agent that the step runs on, if any
      */
     MaintenanceSpec spec(String name, Optional<String> agent) {
         return new MaintenanceSpec(

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code nodeMaintenance}: runs the block for each round. After a restart it simply starts again: labels on the nodes
- * say what was done.
+ * Runs {@code nodeMaintenance}, with one run of the block for each round. After a restart it simply starts again,
+ * because labels on the nodes record the progress.
  */
 final class NodeMaintenanceRun implements RunningTask, MaintenanceHooks {
     /** The name under which the step stores that its block has run. */
@@ -42,8 +42,8 @@ final class NodeMaintenanceRun implements RunningTask, MaintenanceHooks {
     }
 
     /**
-     * If two steps ask for the same maintenance, one waits for the other. After a restart, the one whose block was
-     * under way goes first: its block may still work on the nodes.
+     * If two steps request the same maintenance, one waits for the other. After a restart, the step whose block was
+     * running goes first, because that block may still be working on the nodes.
      */
     @Override
     public CompletableFuture<StepOutcome> start() {
@@ -73,8 +73,8 @@ final class NodeMaintenanceRun implements RunningTask, MaintenanceHooks {
 
     @Override
     public CompletableFuture<Verdict> work(List<String> nodes, int round, int rounds) {
-        // only values that are the same after a restart, so that a block that is still running is found again; the
-        // number of rounds is not
+        // Use only values that stay the same after a restart, so that a running block is found again. The number of
+        // rounds can change.
         Map<String, String> environment = new LinkedHashMap<>();
         environment.put("GREY_CLUSTER", cluster);
         environment.put("GREY_NODES", String.join(" ", nodes));

@@ -25,13 +25,12 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The arguments of {@code pdbGuard}.
  *
- * @param clusters names or {@code label:value}, in order; empty: all that run the app, or in which we may use the
- *     namespace
- * @param namespace to check
- * @param app the one Deployment to check; empty: all
- * @param terms of new budgets
+ * @param clusters names or {@code label:value}, in order; if empty, all clusters that run the app or, without an app,
+ *     all that allow the namespace
+ * @param app the only Deployment to check, or empty for all
+ * @param terms the settings for new budgets
  * @param fix whether to repair budgets
- * @param failOn what fails the step; empty: nothing does
+ * @param failOn the findings that fail the step; may be empty
  */
 public record PdbGuardArgs(
         List<String> clusters, String namespace, Optional<String> app, BudgetTerms terms, boolean fix, Set<Flaw> failOn)
@@ -66,7 +65,7 @@ public record PdbGuardArgs(
             .parameters(CLUSTERS, NAMESPACE, APP, MAX_UNAVAILABLE, FIX, FAIL_ON)
             .first(CLUSTERS, NAMESPACE, APP, FIX);
 
-    /** The words of {@code failOn}. */
+    /** The allowed values of {@code failOn}. */
     private enum FailOn {
         MISSING,
         BLOCKING,
@@ -80,10 +79,9 @@ public record PdbGuardArgs(
     }
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static PdbGuardArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);

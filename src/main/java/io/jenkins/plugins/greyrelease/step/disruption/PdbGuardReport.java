@@ -27,7 +27,7 @@ final class PdbGuardReport {
         return args.fix() ? review.left() : review.findings();
     }
 
-    /** The lines as one message; empty if there are none. */
+    /** Joins the lines into one message, which is empty if there are none. */
     static String sentence(List<String> lines) {
         String shown = String.join("\n", lines.subList(0, Math.min(lines.size(), MOST_SHOWN)));
         return lines.size() > MOST_SHOWN
@@ -35,7 +35,7 @@ final class PdbGuardReport {
                 : shown;
     }
 
-    /** What the step returns. */
+    /** Builds the step's return value. */
     static Map<String, Object> map(
             PdbGuardArgs args, Map<String, BudgetReview> reviews, Map<String, List<String>> done) {
         List<Map<String, Object>> clusters = new ArrayList<>();

@@ -25,13 +25,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * {@code pdbGuard}: reads all clusters. With {@code fix} it tests every repair with a dry run and, only if all succeed,
- * writes them one after the other. Then it reports what is left.
+ * Runs {@code pdbGuard}: reads the budgets of all clusters. With {@code fix} it tests every repair with a dry run and,
+ * only if all succeed, applies them one at a time. Then it reports the remaining findings.
  *
- * <p>Threads: everything happens one after the other on the host's threads.
+ * <p>Runs serially on the host's threads.
  */
 final class PdbGuardRun extends AbstractTask {
-    /** How often to plan again if the cluster has changed, or a call failed. */
+    /** The maximum number of attempts if the cluster has changed or a call failed. */
     private static final int TRIES = 5;
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -144,7 +144,7 @@ final class PdbGuardRun extends AbstractTask {
         }
     }
 
-    /** After any failure: reads again and plans again. */
+    /** After a retryable failure, reads the cluster again and plans new repairs. */
     private void retry(List<BudgetClient> left, int attempt, Throwable failure) {
         if (attempt < TRIES && failure instanceof KubeException kube && again(kube)) {
             host.log("[" + left.get(0).name() + "] looks again: " + kube.getMessage());
@@ -200,10 +200,10 @@ final class PdbGuardRun extends AbstractTask {
         return clients.size() == 1 ? clients.get(0).name() : clients.size() + " clusters";
     }
 
-    /** The answer or the failure of a call. */
+    /** The result or the failure of a call. */
     private record Reply<A, T>(A asked, T answer, Throwable failure) {}
 
-    /** Sends all calls at once and continues when all have ended. After a stop it neither sends nor continues. */
+    /** Sends all calls concurrently and continues when all have ended. Sends nothing once the step is stopped. */
     private <A, T> void ask(List<A> all, Function<A, CompletableFuture<T>> call, Consumer<List<Reply<A, T>>> next) {
         if (isStopped()) {
             return;

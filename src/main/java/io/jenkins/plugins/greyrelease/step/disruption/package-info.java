@@ -1,2 +1,2 @@
-/** {@code pdbGuard} and {@code nodeMaintenance}. */
+/** The {@code pdbGuard} and {@code nodeMaintenance} steps. */
 package io.jenkins.plugins.greyrelease.step.disruption;

@@ -24,11 +24,11 @@ import java.util.stream.Stream;
 /**
  * The arguments of {@code clusterFailover}.
  *
- * @param from clusters that apps leave, names or {@code label:value}
- * @param to clusters that they may go to
- * @param namespaces whose apps move, at least one
- * @param apps names, or {@code namespace/name}; empty: all
- * @param terms how they move
+ * @param from the source clusters, as names or {@code label:value}
+ * @param to the candidate target clusters
+ * @param namespaces the namespaces whose apps move; at least one
+ * @param apps names or {@code namespace/name}; empty for all apps
+ * @param terms the failover options
  */
 public record ClusterFailoverArgs(
         List<String> from, List<String> to, List<String> namespaces, List<String> apps, FailoverTerms terms)
@@ -86,10 +86,9 @@ public record ClusterFailoverArgs(
     }
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static ClusterFailoverArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
@@ -127,9 +126,9 @@ public record ClusterFailoverArgs(
     }
 
     /**
-     * What moves, and where it may go.
+     * Resolves the source and target clusters and the apps to move.
      *
-     * @throws RefusedException if a cluster would be left and gone to, or is not open to the namespaces
+     * @throws RefusedException if a cluster is both source and target, or does not allow the namespaces
      */
     public FailoverScope scope(Fleet fleet) {
         List<FleetMember> leaving = fleet.select(from);

@@ -24,8 +24,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code clusterFailover}. After a restart it starts again: labels on the apps say what was done, and the step has
- * stored for which moves its block has passed.
+ * Runs {@code clusterFailover}. After a restart it starts again. Labels on the apps record the progress, and the step
+ * stores the moves for which its block has passed.
  */
 public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
     private static final String SWITCHED = "switched";
@@ -35,7 +35,7 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
     private final boolean back;
     private final Failover failover;
 
-    /** @param people who says whether silent clusters are off */
+    /** @param people confirms whether unreachable clusters are shut down */
     public ClusterFailoverRun(
             StepEnvironment host, ClusterFailoverArgs args, FailoverScope scope, SiteOffQuestion people) {
         this.host = host;
@@ -113,7 +113,10 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
         return new StoredHoldStarts(host);
     }
 
-    /** What a run of a block or a command means for the old pods; cancelling it ends the run. */
+    /**
+     * Converts the verdict of a block or command to the reason for keeping the old pods, or to an empty string if it
+     * passed. Cancelling the result cancels the run.
+     */
     public static CompletableFuture<String> switched(CompletableFuture<Verdict> run) {
         CompletableFuture<String> answer = run.thenApply(verdict -> {
             if (verdict instanceof Verdict.Rejected no) {
@@ -156,7 +159,7 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
             case UNREACHABLE -> Status.OPEN;
             case FAILED -> Status.FAILURE;
             case ABORTED -> Status.ABORTED;
-            // what follows, such as a change in DNS, is needed now
+            // Let the pipeline continue, because later steps such as a DNS change are urgent.
             case OPEN -> Status.UNSTABLE;
         };
     }
@@ -177,7 +180,7 @@ public final class ClusterFailoverRun implements RunningTask, FailoverHooks {
         return map;
     }
 
-    /** {@code from} and {@code to} mean the same clusters as the parameters, also in a return. */
+    /** {@code from} and {@code to} refer to the same clusters as the step's parameters, even when apps move back. */
     private Map<String, Object> map(FailoverPlan.Move move) {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("app", move.app().words());

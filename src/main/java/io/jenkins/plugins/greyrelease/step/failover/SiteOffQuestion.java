@@ -5,16 +5,19 @@ import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Who says whether clusters that do not answer are off. */
+/** Obtains confirmation that unreachable clusters are shut down. */
 @FunctionalInterface
 public interface SiteOffQuestion {
-    /** The name under which the step stores which clusters were said to be off. */
+    /** The key under which the step stores the clusters that were confirmed as shut down. */
     String KEPT = "off";
 
-    /** As {@link io.jenkins.plugins.greyrelease.failover.FailoverHooks#areOff}. */
+    /** See {@link io.jenkins.plugins.greyrelease.failover.FailoverHooks#areOff}. */
     CompletableFuture<String> areOff(List<String> silent, String question);
 
-    /** Asks as {@code manualApproval} does, once: a yes outlives a restart. */
+    /**
+     * Requests confirmation like {@code manualApproval}. An approval is stored, so it is not requested again after a
+     * restart.
+     */
     static SiteOffQuestion ofPeople(StepEnvironment host) {
         return (silent, question) -> {
             String names = String.join(",", silent);

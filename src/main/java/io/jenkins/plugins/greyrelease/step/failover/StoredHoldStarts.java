@@ -6,7 +6,7 @@ import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Stores the starts of holds with the step. */
+/** Persists the start time of each app's hold period in the step's state. */
 record StoredHoldStarts(StepEnvironment host) implements HoldStarts {
     @Override
     public Optional<Instant> get(AppKey app) {

@@ -7,14 +7,13 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The variables of the block or command that sends requests to where apps have moved. */
+/** The environment variables for the block or command that switches traffic to the clusters that apps have moved to. */
 public final class SwitchEnvironment {
     /** The clusters whose pods get the requests from now on. */
     public static final String TO = "GREY_TO";
 
     private SwitchEnvironment() {}
 
-    /** The variables for these moves. */
     public static Map<String, String> of(List<Move> moves) {
         Map<String, String> environment = new LinkedHashMap<>();
         environment.put("GREY_APPS", words(moves, move -> move.app().words()));

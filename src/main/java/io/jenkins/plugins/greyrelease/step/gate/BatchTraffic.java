@@ -19,18 +19,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Reads from the surrounding release how requests are divided, and keeps the old version's measurements with that
- * release. Everything is read anew for each poll, because after a restart a gate can resume before its release.
+ * Reads the traffic split from the enclosing release, and stores the old version's measurements with that release.
+ * Everything is read again for each poll, because after a restart a gate can resume before its release.
  *
  * @param subject identifies what the gate counts. Only gates with the same subject share measurements
  */
 record BatchTraffic(StepEnvironment host, List<BatchVersions> versions, String subject) {
 
     /**
-     * The division of one cluster's requests.
+     * The traffic split in one cluster.
      *
-     * @param canaryShare the largest share that the new version can have; empty: each pod gets the same share
-     * @param mirrored the share that the new version gets in addition, as copies
+     * @param canaryShare the largest share that the new version can have, or empty if each pod gets the same share
+     * @param mirrored the additional share that the new version gets as mirrored requests
      */
     record Split(OldVersion old, OptionalDouble canaryShare, double mirrored) {
 
@@ -47,7 +47,7 @@ record BatchTraffic(StepEnvironment host, List<BatchVersions> versions, String s
             return new Split(old, OptionalDouble.of(Math.max(users, routed)), policy.mirror() / 100.0);
         }
 
-        /** For counts per time, which grow with the share of requests that a pod gets. */
+        /** Returns the traffic for time-based counts, which grow with the share of requests that a pod gets. */
         ClusterTraffic perPod(long canaryPods, long stablePods, Optional<Baseline> baseline) {
             double share = canaryShare.orElse((double) canaryPods / Math.max(1, canaryPods + stablePods));
             return new ClusterTraffic(
@@ -79,7 +79,7 @@ record BatchTraffic(StepEnvironment host, List<BatchVersions> versions, String s
                 .orElse(null);
     }
 
-    /** For counts per request. */
+    /** Returns the traffic of each cluster for request-based counts. */
     Map<String, ClusterTraffic> perRequest() {
         return versions.stream()
                 .collect(Collectors.toMap(

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 /**
  * Both versions of the app in one cluster of a batch.
  *
- * @param stable labels of the old version's pods
- * @param canary and of the new one's
+ * @param stable the labels of the old version's pods
+ * @param canary the labels of the new version's pods
  */
 record BatchVersions(String cluster, Map<String, String> stable, Map<String, String> canary) {
     private static final String HASH = "pod-template-hash";
@@ -41,7 +41,7 @@ record BatchVersions(String cluster, Map<String, String> stable, Map<String, Str
         return batch;
     }
 
-    /** One for each cluster. */
+    /** Returns one instance for each cluster of the batch. */
     static List<BatchVersions> of(EnclosingBatch batch) {
         return IntStream.range(0, batch.clusters().size())
                 .mapToObj(i -> new BatchVersions(

@@ -4,15 +4,15 @@ import io.jenkins.plugins.greyrelease.step.StepOutcome.Status;
 import java.util.List;
 import java.util.Locale;
 
-/** What the verdict of a gate leads to. */
+/** The action that follows a gate's verdict. */
 public enum GateEnd {
     FAIL(Status.FAILURE),
     UNSTABLE(Status.UNSTABLE),
     CONTINUE(Status.SUCCESS),
-    /** People decide, see {@link GateQuestion}. */
+    /** An approver decides; see {@link GateQuestion}. */
     ASK(Status.OPEN);
 
-    /** Those of a gate that never asks. */
+    /** The choices for a gate that cannot request approval. */
     static final List<GateEnd> WITHOUT_PEOPLE = List.of(FAIL, UNSTABLE, CONTINUE);
 
     private final Status status;

@@ -17,7 +17,8 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * What a gate has read so far, and when it may end. Times are relative to the start of the gate. Immutable.
+ * The readings of a gate so far, and the rules for when it may end. Times are relative to the start of the gate.
+ * Immutable.
  *
  * @param measured one measurement for each kind of count
  * @param firstRead time of the first complete reading; empty: there was none
@@ -37,7 +38,7 @@ record GateProgress(
      */
     record Reading(Map<CountedPod, PodCount> counts, Map<String, ClusterTraffic> traffic) {}
 
-    /** What the gate does next. */
+    /** The gate's next action. */
     enum Next {
         POLL,
         JUDGE,

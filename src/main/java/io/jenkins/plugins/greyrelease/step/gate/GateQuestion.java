@@ -13,16 +13,16 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a gate asks people when it does not decide itself. It is kept, so that the gate does not measure again after a
- * restart.
+ * The approval request of a gate that leaves the decision to a user. It is stored, so that the gate does not measure
+ * again after a restart.
  *
- * @param words what was found, for people
- * @param result the same for scripts
+ * @param words a human-readable description of the findings
+ * @param result the findings for scripts
  */
 record GateQuestion(String words, Map<String, String> result) {
     private static final String NOTE = "question";
 
-    /** The one that the step asked before a restart. */
+    /** Returns the question that the step stored before a restart, if any. */
     static Optional<GateQuestion> kept(StepEnvironment host) {
         return host.kept(NOTE).map(text -> {
             try {
@@ -34,7 +34,7 @@ record GateQuestion(String words, Map<String, String> result) {
         });
     }
 
-    /** @param outcome is completed by the answer; who completes it otherwise takes the question back */
+    /** @param outcome completed with the approver's decision; completing it in any other way withdraws the question */
     void ask(StepEnvironment host, CompletableFuture<StepOutcome> outcome) {
         Map<String, String> text = new TreeMap<>(result);
         text.put(NOTE, words);

@@ -6,15 +6,15 @@ import io.jenkins.plugins.greyrelease.step.Parameter;
 import java.time.Duration;
 
 /**
- * How a gate compares two versions, whatever it counts.
+ * The settings shared by all gates that compare two versions.
  *
- * @param measure how long, more than zero
- * @param every how often to look, more than zero
- * @param tolerance by how much the new version's rate may be higher, as a factor of 1 or more
- * @param falseAlarms probability that an equal version fails
- * @param worse what a worse version leads to
- * @param unavailable what it leads to that nothing can be read
- * @param dryRun whether it only says what it would do
+ * @param measure the measurement duration; must be positive
+ * @param every the polling interval; must be positive
+ * @param tolerance the factor by which the new version's rate may be higher; at least 1
+ * @param falseAlarms the probability that an equally good version fails
+ * @param worse the action if the new version is worse
+ * @param unavailable the action if no data can be read
+ * @param dryRun whether the gate only logs its verdict
  */
 public record GateTerms(
         Duration measure,
@@ -45,7 +45,7 @@ public record GateTerms(
     static final Parameter<Boolean> DRY_RUN = Parameter.flag("dryRun", "Dry run")
             .help("Says what it would do, and always passes: to try it before it decides anything.");
 
-    /** What it does now, for a log. */
+    /** Describes the measurement for the log. */
     String words() {
         return "measures for " + measure.toSeconds() + " s, after " + Measurement.WARM_UP.toSeconds()
                 + " s for the new pods to warm up";

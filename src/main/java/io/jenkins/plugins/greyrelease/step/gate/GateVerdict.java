@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a gate that compares versions says in the end.
+ * The final verdict of a gate that compares versions.
  *
- * @param name for scripts
- * @param leads what it leads to
- * @param why for people
- * @param advice for those who configure the gate; it is logged, but not shown to approvers
+ * @param name the identifier for scripts
+ * @param leads the resulting action
+ * @param why a human-readable reason
+ * @param advice a hint for whoever configures the gate; it is logged, but not shown to approvers
  */
 record GateVerdict(String name, GateEnd leads, String why, String advice) {
 
@@ -43,12 +43,12 @@ record GateVerdict(String name, GateEnd leads, String why, String advice) {
     }
 
     /**
-     * Ends the step, or asks people how it ends; says it in the log.
+     * Logs the verdict, then completes the step or requests approval.
      *
-     * @param step its name
-     * @param figures what was counted, for people
-     * @param counted the same for scripts
-     * @param outcome of the step
+     * @param step the step's name
+     * @param figures the counts in human-readable form
+     * @param counted the counts for scripts
+     * @param outcome the step's outcome, to be completed
      */
     void end(
             String step,

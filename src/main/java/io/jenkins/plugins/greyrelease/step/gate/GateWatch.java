@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /**
  * Polls the counts of both versions until {@link GateProgress} allows a verdict.
  *
- * <p>Threads: those of the scheduler.
+ * <p>Runs on the scheduler's threads.
  */
 final class GateWatch {
     private static final String BASELINE = ", as measured earlier in this release";
@@ -40,13 +40,13 @@ final class GateWatch {
         /** The message for a worse version, for each kind of count. */
         List<String> worse();
 
-        /** The count that each version needs to be judged. */
+        /** The minimum count that each version needs for a verdict. */
         long minimum();
 
         /** Reads each kind of count. */
         CompletableFuture<List<Reading>> read();
 
-        /** The verdict if there is too little to judge by. */
+        /** The verdict if there is too little data. */
         GateVerdict tooFew(String why, String advice);
 
         /** Explains which version has less than the {@link #minimum}, and what to change. */
@@ -78,7 +78,7 @@ final class GateWatch {
         return progress.measured().stream().map(Measurement::sum).toList();
     }
 
-    /** The counts that the verdict rests on: those of the old version may be from an earlier gate. */
+    /** The counts that the verdict is based on. Those of the old version may come from an earlier gate. */
     List<VersionCounts> compared() {
         boolean earlier = usesBaseline();
         return progress.measured().stream()

@@ -18,15 +18,15 @@ import java.util.regex.Pattern;
 /**
  * The arguments of {@code jiraChange}.
  *
- * @param issue key of the ticket; empty: the run creates its own
- * @param project where to create it
- * @param summary of a new ticket
- * @param type of a new ticket
- * @param fields of a new ticket, by Jira's ids
- * @param require allowed statuses; empty: any that is not closed
- * @param transitions of the ticket during the run
- * @param transitionFields what these may ask for, by Jira's ids or names
- * @param comment a line; empty: none
+ * @param issue the ticket key, or empty if the run creates its own ticket
+ * @param project the project of a new ticket
+ * @param summary the summary of a new ticket
+ * @param type the issue type of a new ticket
+ * @param fields additional fields of a new ticket, by Jira field ID
+ * @param require the allowed statuses; if empty, any status that is not closed
+ * @param transitions the transitions to perform during the run
+ * @param transitionFields values for fields that transitions require, by Jira field ID or name
+ * @param comment a line to add to the run's comment, if any
  */
 public record JiraChangeArgs(
         Optional<String> issue,
@@ -83,10 +83,9 @@ public record JiraChangeArgs(
     private static final int LONGEST_SUMMARY = 255;
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static JiraChangeArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);

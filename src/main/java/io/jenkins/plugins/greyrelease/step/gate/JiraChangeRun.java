@@ -22,10 +22,10 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
- * {@code jiraChange}: finds or creates the ticket, checks its status, makes the transition, and writes that into the
- * run's comment. Idempotent: run again, it finds what it did.
+ * Runs {@code jiraChange}: finds or creates the ticket, checks its status, performs the transition, and updates the
+ * run's comment. Idempotent: a rerun finds the results of the earlier run.
  *
- * <p>Threads: as the host's.
+ * <p>Runs on the host's threads.
  */
 final class JiraChangeRun extends AbstractTask {
     private static final String CREATED = "ticket";
@@ -84,7 +84,7 @@ final class JiraChangeRun extends AbstractTask {
                 host.kept(CREATED).or(() -> host.news().tickets().createdWith(label()));
         return made.map(key -> jira.ticket(cloud, key).thenApply(Optional::of).exceptionally(failure -> {
                     if (Causes.of(failure) instanceof JiraException) {
-                        // it was deleted meanwhile
+                        // The ticket has been deleted since.
                         return Optional.empty();
                     }
                     throw new CompletionException(Causes.of(failure));
@@ -102,7 +102,9 @@ final class JiraChangeRun extends AbstractTask {
                 });
     }
 
-    /** Its key is kept: Jira Cloud finds a new ticket by its label only after seconds or minutes. */
+    /**
+     * Creates the ticket and stores its key, because Jira Cloud takes seconds or minutes to find a new ticket by label.
+     */
     private CompletableFuture<Ticket> create(Jira jira, boolean cloud) {
         return jira.create(
                         cloud,
@@ -119,7 +121,8 @@ final class JiraChangeRun extends AbstractTask {
     }
 
     /**
-     * The ticket's label: equal for the same run and summary, so that the ticket is found again. Labels have no blanks.
+     * Derives the ticket's label from the run and the summary, so that the ticket can be found again. Labels cannot
+     * contain spaces.
      */
     private String label() {
         String what = host.run().id() + "\n" + args.summary().orElse("");
@@ -142,7 +145,7 @@ final class JiraChangeRun extends AbstractTask {
         return ticket;
     }
 
-    /** Connects ticket and run: from now on the ticket gets comments about the run and its end. */
+    /** Links the ticket to the run, so that it receives comments about the run's progress and result. */
     private Ticket tied(Ticket ticket) {
         TicketTransitions last = args.transitions();
         host.news()

@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The logs and restarts of both versions.
+ * Counts the matching log lines and the restarts of both versions.
  *
- * @param places one for each cluster
- * @param onTooFew what follows if there was too little to read
+ * @param places the logs of each cluster
+ * @param onTooFew the action if there is too little data
  */
 record LogCounts(List<VersionLogs> places, BatchTraffic traffic, GateEnd onTooFew) implements GateWatch.Source {
     private static final int FEWEST_SECONDS = 60;

@@ -17,12 +17,12 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * The arguments of {@code logGate}. Its clusters are those of the batch in whose block it is: {@link LogGateRun} checks
+ * The arguments of {@code logGate}. The gate uses the clusters of the enclosing batch, and {@link LogGateRun} checks
  * whether the run may use them.
  *
- * @param pattern of the lines that count against a version
- * @param container whose log it is; empty: the one that {@code kubectl logs} shows
- * @param terms how the versions are compared
+ * @param pattern matches the lines that count against a version
+ * @param container the container whose log is read, or empty for the default of {@code kubectl logs}
+ * @param terms the comparison settings
  */
 public record LogGateArgs(LinePattern pattern, Optional<String> container, GateTerms terms) implements ClusterlessTask {
     static final Parameter<LinePattern> PATTERN = Parameter.text("pattern", "Pattern of bad lines")
@@ -52,10 +52,9 @@ public record LogGateArgs(LinePattern pattern, Optional<String> container, GateT
             .sole(PATTERN);
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static LogGateArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);

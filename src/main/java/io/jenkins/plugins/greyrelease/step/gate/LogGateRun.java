@@ -22,9 +22,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code logGate}: compares the logs of both versions of the batch in whose block it is.
+ * Runs {@code logGate}: compares the logs of both versions in the enclosing batch.
  *
- * <p>Threads: as the host's.
+ * <p>Runs on the host's threads.
  */
 final class LogGateRun extends AbstractTask {
     private final LogGateArgs args;

@@ -21,11 +21,11 @@ import java.util.regex.Pattern;
 /**
  * The arguments of {@code metricGate}.
  *
- * @param requests what is counted
- * @param source name of the servers that are asked; empty: the usual ones
- * @param minRequests that each version must have got
- * @param tooFew what fewer lead to
- * @param terms how the versions are compared
+ * @param requests defines the requests to count
+ * @param source the name of the metrics source, or empty for the default
+ * @param minRequests the minimum number of requests for each version
+ * @param tooFew the action if there are fewer requests
+ * @param terms the comparison settings
  */
 public record MetricGateArgs(
         CountedRequests requests, Optional<String> source, int minRequests, GateEnd tooFew, GateTerms terms)
@@ -96,10 +96,9 @@ public record MetricGateArgs(
             .sole(METRIC);
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static MetricGateArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
@@ -113,7 +112,7 @@ public record MetricGateArgs(
         return args;
     }
 
-    /** What a metric is about. */
+    /** The allowed values of {@code metric}. */
     private enum Metric {
         ERRORS,
         LATENCY

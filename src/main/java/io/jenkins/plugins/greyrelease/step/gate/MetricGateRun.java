@@ -21,9 +21,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code metricGate}: compares the requests of both versions of the batch in whose block it is.
+ * Runs {@code metricGate}: compares the requests of both versions in the enclosing batch.
  *
- * <p>Threads: as the host's.
+ * <p>Runs on the host's threads.
  */
 final class MetricGateRun extends AbstractTask {
     private final MetricGateArgs args;

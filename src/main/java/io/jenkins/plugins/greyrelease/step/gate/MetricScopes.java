@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Determines how the series of a cluster are told from those of the other clusters of a fleet.
+ * Determines how the series of one cluster are distinguished from those of the other clusters in a fleet.
  *
  * @param fleet the clusters whose series must not be mixed up
- * @param release the id of the release
+ * @param release the release ID
  */
 public record MetricScopes(MetricServers servers, CountedRequests requests, List<ClusterSpec> fleet, String release) {
 

@@ -20,11 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * The requests of both versions.
+ * Counts the requests of both versions.
  *
- * @param places one for each cluster
+ * @param places the metrics of each cluster
  * @param since when the gate started
- * @param clock the time to read the counters at; empty: now
+ * @param clock the time at which to read the counters, or empty for the current time
  * @param traffic by cluster
  */
 record RequestCounts(
@@ -64,7 +64,10 @@ record RequestCounts(
                 });
     }
 
-    /** A server that counts from a given time has a pod in the first reading only if the pod had requests earlier. */
+    /**
+     * Starts the query range before the gate. A server that counts from a given time includes a pod in the first
+     * reading only if the pod had requests earlier.
+     */
     private Instant from() {
         return since.minus(Measurement.WARM_UP);
     }

@@ -13,11 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Finds the report of the SonarQube scanner in the workspace. There may be several, also old ones, since not every job
- * cleans its workspace. The one that the server received last counts.
+ * Finds the SonarQube scanner's report in the workspace. There may be several reports, including stale ones, because
+ * not every job cleans its workspace. The one that the server received last is used.
  */
 final class ScannerReports {
-    /** Where the scanners of Maven, Gradle, the command line and .NET write their report. */
+    /** The report locations of the Maven, Gradle, command-line and .NET scanners. */
     private static final List<String> USUAL = List.of(
             "target/sonar/report-task.txt",
             "build/sonar/report-task.txt",
@@ -32,14 +32,17 @@ final class ScannerReports {
         this.sonar = sonar;
     }
 
-    /** A report and when the server got it. */
+    /** A report and the time when the server received it. */
     private record Sent(String path, ReportTask report, Instant at) {
         String words() {
             return path + " (task " + report.task() + ")";
         }
     }
 
-    /** The path of the newest; fails with a {@link SonarException} where there is none, or more than one. */
+    /**
+     * Returns the path of the newest report. Fails with a {@link SonarException} if there is none, or if the newest is
+     * ambiguous.
+     */
     CompletableFuture<String> newest() {
         List<CompletableFuture<List<String>>> there = USUAL.stream()
                 .map(path -> host.readFile(path)

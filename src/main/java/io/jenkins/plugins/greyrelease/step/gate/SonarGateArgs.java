@@ -17,13 +17,12 @@ import java.util.regex.Pattern;
 /**
  * The arguments of {@code sonarGate}.
  *
- * @param project its key; empty: the task's
- * @param branch empty: the main one
- * @param pullRequest empty: none
- * @param task id of the task; empty: none is named
- * @param report the scanner's file that names the task; empty: none is named
- * @param timeout more than zero
- * @param onFailure what a failed gate leads to
+ * @param project the project key, or empty to use the task's project
+ * @param branch empty for the main branch
+ * @param task the task ID, if given
+ * @param report the path of the scanner's file that contains the task ID, if given
+ * @param timeout must be positive
+ * @param onFailure the action if the gate fails
  */
 public record SonarGateArgs(
         Optional<String> project,
@@ -34,7 +33,7 @@ public record SonarGateArgs(
         Duration timeout,
         GateEnd onFailure)
         implements ClusterlessTask {
-    /** As SonarQube allows them. */
+    /** The project keys that SonarQube allows. */
     private static final Pattern KEY = Pattern.compile("(?=.*[^\\d])[\\w.:-]{1,400}");
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
@@ -64,10 +63,9 @@ public record SonarGateArgs(
             .first(PROJECT, BRANCH, ON_FAILURE);
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static SonarGateArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);

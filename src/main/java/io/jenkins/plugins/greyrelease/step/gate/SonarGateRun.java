@@ -23,12 +23,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * {@code sonarGate}: finds the analysis, waits for its quality gate, and reports the result.
+ * Runs {@code sonarGate}: finds the analysis, waits for its quality gate, and reports the result.
  *
- * <p>Threads: as the host's.
+ * <p>Runs on the host's threads.
  */
 final class SonarGateRun extends AbstractTask {
-    /** How long to ask at least after a restart: the result may have come meanwhile. */
+    /** The minimum polling time after a restart, because the result may have arrived meanwhile. */
     private static final Duration LAST_LOOK = Duration.ofMinutes(1);
 
     private final SonarGateArgs args;
@@ -108,7 +108,7 @@ final class SonarGateRun extends AbstractTask {
         return gate.status() == QualityGate.Status.OK;
     }
 
-    /** A warning is less than a failure. */
+    /** A gate warning marks the build unstable instead of failing it. */
     private Status status(QualityGate gate) {
         if (passed(gate)) {
             return Status.SUCCESS;
@@ -143,7 +143,7 @@ final class SonarGateRun extends AbstractTask {
     }
 
     /**
-     * Ends the step after a failure. Exceptions with a message for people become that message; any other is a defect.
+     * Ends the step after a failure. An exception with a message fails the step with that message; any other is a bug.
      */
     private void fail(Throwable cause) {
         if (cause instanceof SonarException || cause instanceof HttpFailure || cause.getMessage() != null) {

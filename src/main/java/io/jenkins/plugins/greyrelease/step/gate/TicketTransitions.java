@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The transitions of a ticket during a run: names or ids of transitions, or the statuses they lead to.
+ * The transitions of a ticket during a run. Each is a transition name, a transition ID, or the target status.
  *
- * @param start when the step is called
- * @param success when the run has succeeded
- * @param failure when it has ended in any other way
+ * @param start performed when the step is called
+ * @param success performed when the run has succeeded
+ * @param failure performed when the run has ended in any other way
  */
 record TicketTransitions(Optional<String> start, Optional<String> success, Optional<String> failure) {
     private static final List<String> TIMES = List.of("start", "success", "failure");
@@ -22,9 +22,8 @@ record TicketTransitions(Optional<String> start, Optional<String> success, Optio
             + " [start: 'In Progress', success: 'Done', failure: 'Failed']";
 
     /**
-     * Reads the argument and collects its problems.
-     *
-     * @param value text, text of a form ({@code start=In Progress, success=Done}) or a map; null: it was not given
+     * Parses the argument and collects its problems. The value may be a string, a map, or the form notation
+     * {@code start=In Progress, success=Done}.
      */
     static TicketTransitions read(Argument argument) {
         Object value = argument.value();

@@ -1,2 +1,2 @@
-/** {@code sonarGate} and {@code jiraChange}. */
+/** The {@code metricGate}, {@code logGate}, {@code sonarGate} and {@code jiraChange} steps. */
 package io.jenkins.plugins.greyrelease.step.gate;

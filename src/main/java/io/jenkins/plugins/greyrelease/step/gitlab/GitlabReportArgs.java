@@ -16,15 +16,15 @@ import java.util.regex.Pattern;
 /**
  * The arguments of {@code gitlabReport}.
  *
- * @param project its path or number; empty: the checkout's
- * @param commit its id, a branch or a tag; empty: the checkout's
- * @param apps names; none: all
+ * @param project the project path or ID, or empty to use that of the checkout
+ * @param commit a commit ID, branch or tag, or empty to use that of the checkout
+ * @param apps the names of the apps to report, or empty for all
  */
 public record GitlabReportArgs(Optional<String> project, Optional<String> commit, List<String> apps)
         implements ClusterlessTask {
     private static final Pattern PATH_OR_NUMBER = Pattern.compile("\\d+|[\\w.-]+(?:/[\\w.-]+)+");
 
-    /** As Git allows names, as far as a typing error shows. */
+    /** A loose check of Git ref names, enough to catch typos. */
     private static final Pattern GIT_NAME = Pattern.compile("[^\\s~^:?*\\[\\\\]+");
 
     static final Parameter<String> PROJECT = Parameter.text("project", "GitLab project")
@@ -48,10 +48,9 @@ public record GitlabReportArgs(Optional<String> project, Optional<String> commit
             .first(PROJECT);
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static GitlabReportArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);

@@ -13,9 +13,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code gitlabReport}: ties the run to a commit. It asks GitLab nothing, so that one that is down fails no run.
+ * Runs {@code gitlabReport}: links the run to a commit. It sends no request to GitLab, so that a GitLab outage cannot
+ * fail the run.
  *
- * <p>Threads: as the host's.
+ * <p>Runs on the host's threads.
  */
 final class GitlabReportRun implements RunningTask {
     private static final String REF = "ref:";
@@ -64,7 +65,7 @@ final class GitlabReportRun implements RunningTask {
                 .thenCompose(this::head));
     }
 
-    /** A branch whose commits are packed together is taken by its name: GitLab knows it too. */
+    /** Resolves HEAD to a commit. If the ref is packed, returns the branch name instead, which GitLab can resolve. */
     private CompletableFuture<String> head(String head) {
         String now = head.strip();
         if (!now.startsWith(REF)) {
@@ -76,10 +77,9 @@ final class GitlabReportRun implements RunningTask {
                 .exceptionally(packed -> ref.replaceFirst("^refs/heads/", ""));
     }
 
-    /** It is over at once. */
     @Override
     public void stop(String by) {
-        // nothing is under way
+        // The step completes immediately, so there is nothing to stop.
     }
 
     @Override

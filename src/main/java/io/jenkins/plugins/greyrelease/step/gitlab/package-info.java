@@ -1,2 +1,2 @@
-/** {@code gitlabReport}: GitLab shows in which clusters a commit runs. */
+/** The {@code gitlabReport} step, which makes GitLab show the clusters that run a commit. */
 package io.jenkins.plugins.greyrelease.step.gitlab;

@@ -31,11 +31,11 @@ import java.util.stream.Stream;
 /**
  * The arguments of {@code hpaPolicy}.
  *
- * @param policy the wanted autoscaler
- * @param clusters names or {@code label:value}, in order; empty: all that run the app
- * @param shrink whether a maximum below the running pods may remove pods
- * @param dryRun whether to say only what would change
- * @param doubts warnings about arguments that may be a mistake
+ * @param policy the desired autoscaler
+ * @param clusters names or {@code label:value}, in order; if empty, all clusters that run the app
+ * @param shrink whether a maximum below the number of running pods may remove pods
+ * @param dryRun whether to only log the changes
+ * @param doubts warnings about suspicious arguments
  */
 public record HpaPolicyArgs(HpaPolicy policy, List<String> clusters, Shrink shrink, boolean dryRun, List<String> doubts)
         implements StepTask {
@@ -104,7 +104,7 @@ public record HpaPolicyArgs(HpaPolicy policy, List<String> clusters, Shrink shri
                     DRY_RUN)
             .first(NAMESPACE, CLUSTERS, CPU);
 
-    /** What to do if more pods run than the maximum allows. */
+    /** The action if more pods are running than the maximum allows. */
     public enum Shrink {
         ALLOW,
         REFUSE
@@ -116,10 +116,9 @@ public record HpaPolicyArgs(HpaPolicy policy, List<String> clusters, Shrink shri
     }
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static HpaPolicyArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);

@@ -26,13 +26,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * {@code hpaPolicy}: writes the autoscaler of an app in every cluster, after a dry run has succeeded in all of them.
- * Idempotent: run again, it does only what is left.
+ * Runs {@code hpaPolicy}: writes the autoscaler of an app in every cluster, after a dry run has succeeded in all of
+ * them. Idempotent: a rerun makes only the remaining changes.
  *
- * <p>Threads: as {@link StepEnvironment} says.
+ * <p>See {@link StepEnvironment} for threading.
  */
 final class HpaPolicyRun extends AbstractTask {
-    /** How often to read and write again after a conflict. */
+    /** The maximum number of attempts to read and write after conflicts. */
     private static final int MOST_LOOKS = 5;
 
     private final HpaPolicyArgs args;
@@ -43,11 +43,7 @@ final class HpaPolicyRun extends AbstractTask {
     private final List<Map<String, Object>> done = new ArrayList<>();
     private final List<FleetMember> members;
 
-    /**
-     * Does nothing before {@link #start}.
-     *
-     * @param members the clusters, in order, at least one
-     */
+    /** @param members the clusters, in order; at least one */
     HpaPolicyRun(StepEnvironment host, HpaPolicyArgs args, List<FleetMember> members) {
         super(host);
         this.members = List.copyOf(members);
@@ -74,7 +70,7 @@ final class HpaPolicyRun extends AbstractTask {
         return look(member, 1);
     }
 
-    /** An autoscaler's controller writes to it all the time: a dry run that meets such a write is done again. */
+    /** Retries a dry run that conflicts, because the HPA controller updates the object constantly. */
     private CompletableFuture<HpaWrite> look(FleetMember member, int times) {
         return survey(member)
                 .exceptionallyCompose(failure -> Causes.of(failure) instanceof KubeException kube
@@ -110,7 +106,7 @@ final class HpaPolicyRun extends AbstractTask {
         return null;
     }
 
-    /** The failure with the cluster's name, unless it names the cluster already. */
+    /** Returns the failure's message, prefixed with the cluster's name unless it already contains it. */
     private static String inCluster(FleetMember member, Throwable cause) {
         return cause instanceof KubeException
                 ? cause.getMessage()
@@ -173,7 +169,7 @@ final class HpaPolicyRun extends AbstractTask {
                 .exceptionallyCompose(failure -> again(member, write, look, Causes.of(failure)));
     }
 
-    /** The pods of a failover may have returned between the read and the write, which would leave the minimum high. */
+    /** A failed-over app may have moved back between the read and the write, which would leave the minimum too high. */
     private CompletableFuture<Void> followFailover(FleetMember member, HorizontalPodAutoscaler written) {
         if (!GuestMinimum.isRaised(written)) {
             return CompletableFuture.completedFuture(null);
@@ -186,7 +182,7 @@ final class HpaPolicyRun extends AbstractTask {
                 .thenAccept(current -> {});
     }
 
-    /** After a conflict or an unknown result: reads again and decides again. */
+    /** After a conflict or a write with an unknown result, reads the cluster and plans the write again. */
     private CompletableFuture<Void> again(FleetMember member, HpaWrite before, int look, Throwable cause) {
         if (!(cause instanceof KubeException kube) || !mayPass(kube) || look == MOST_LOOKS) {
             return CompletableFuture.failedFuture(new IllegalStateException(inCluster(member, cause), cause));
@@ -224,7 +220,7 @@ final class HpaPolicyRun extends AbstractTask {
     }
 
     private StepOutcome failed(Throwable cause) {
-        // Not REFUSED, whatever the cause: earlier clusters may have been changed.
+        // Never REFUSED, because earlier clusters may already have been changed.
         Status end = Status.of(Stream.ofNullable(cause.getCause()).toList(), Status.FAILURE);
         return new StepOutcome(end, cause.getMessage() + "; " + sofar(), result());
     }

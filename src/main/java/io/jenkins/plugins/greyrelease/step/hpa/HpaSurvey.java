@@ -24,7 +24,10 @@ final class HpaSurvey {
         this.namespace = namespace;
     }
 
-    /** Fails with the first {@link KubeException}; kinds that the cluster does not serve count as absent. */
+    /**
+     * Fails with the first {@link KubeException}. Kinds that the cluster does not serve are treated as having no
+     * objects.
+     */
     CompletableFuture<HpaContext> of(String app) {
         return cluster.get(Kind.DEPLOYMENT, namespace, app).thenCompose(this::around);
     }

@@ -18,13 +18,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The one write that an autoscaler needs, with its result from a server-side dry run.
+ * A planned write of an autoscaler, with the result of its server-side dry run.
  *
- * @param present the present HPA
+ * @param present the existing HPA, if any
  * @param wanted the HPA to write
- * @param running how many pods the app is to have now
- * @param changes what would change, a line for each field; none: no write is needed
- * @param remarks what a person should know
+ * @param running the app's current desired number of pods
+ * @param changes one line for each field that would change; empty if no write is needed
+ * @param remarks notes for the user
  */
 record HpaWrite(
         Optional<HorizontalPodAutoscaler> present,
@@ -39,8 +39,8 @@ record HpaWrite(
     }
 
     /**
-     * Prepares the write with a dry run: the server fills in defaults and leaves out fields that its version does not
-     * know.
+     * Prepares the write with a dry run, in which the server applies defaults and drops fields that its version does
+     * not support.
      */
     static CompletableFuture<HpaWrite> of(Cluster cluster, HpaPolicy policy, HpaContext seen) {
         Optional<HorizontalPodAutoscaler> present = seen.present();

@@ -1,2 +1,2 @@
-/** {@code hpaPolicy}. */
+/** The {@code hpaPolicy} step. */
 package io.jenkins.plugins.greyrelease.step.hpa;

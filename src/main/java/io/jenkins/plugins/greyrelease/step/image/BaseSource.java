@@ -18,8 +18,8 @@ sealed interface BaseSource {
     /**
      * A Dockerfile.
      *
-     * @param folder the context
-     * @param file its name, for messages
+     * @param folder the build context directory
+     * @param file the file's name, for messages
      */
     record Docker(String folder, String file, String text) implements BaseSource {}
 
@@ -29,8 +29,9 @@ sealed interface BaseSource {
     /**
      * Reads the definition.
      *
-     * @param definition a folder, where {@code image.yaml} is looked for first, or a Dockerfile
-     * @return fails with a {@link RefusedException} if there is neither
+     * @param definition the path of a Dockerfile, or a directory, in which {@code image.yaml} takes precedence over a
+     *     Dockerfile
+     * @return a future that fails with a {@link RefusedException} if the directory has neither
      */
     static CompletableFuture<BaseSource> read(StepEnvironment host, String definition) {
         var named = DOCKERFILE.matcher(definition);

@@ -25,13 +25,13 @@ import java.util.Optional;
  * The arguments of {@code buildBaseImage}.
  *
  * @param type the application type
- * @param definition folder with the definition, or a Dockerfile
+ * @param definition the directory with the definition, or a Dockerfile
  * @param tag the version
- * @param registry to push to; empty: the default one
- * @param release whether applications are built on it from now on
- * @param cluster whose nodes build a Dockerfile; empty: the one that is configured
- * @param allow files beside a Dockerfile that look like credentials but are not
- * @param origin the source that it is built from
+ * @param registry the registry to push to, or empty for the default
+ * @param release whether later application builds use this version
+ * @param cluster the cluster that builds a Dockerfile, or empty for the configured one
+ * @param allow files in the build context that look like credentials but may be included
+ * @param origin the source that the image is built from
  */
 public record BuildBaseImageArgs(
         String type,
@@ -83,10 +83,9 @@ public record BuildBaseImageArgs(
     }
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static BuildBaseImageArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);

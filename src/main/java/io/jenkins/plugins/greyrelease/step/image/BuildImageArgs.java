@@ -30,8 +30,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The arguments of {@code buildImage}.
  *
- * @param request what is built
- * @param registry to push to; empty: the default one
+ * @param request the image to build
+ * @param registry the registry to push to, or empty for the default
  */
 public record BuildImageArgs(AppImageBuild.Request request, Optional<String> registry) implements ClusterlessTask {
     static final Parameter<String> APP = ImageParameters.repository("app", "Application")
@@ -102,10 +102,9 @@ public record BuildImageArgs(AppImageBuild.Request request, Optional<String> reg
             .first(TYPE);
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static BuildImageArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
@@ -134,8 +133,8 @@ public record BuildImageArgs(AppImageBuild.Request request, Optional<String> reg
     }
 
     /**
-     * Refuses repositories and tags of base images, also if part of the path comes from the registry: only
-     * {@code buildBaseImage} writes those.
+     * Rejects the repositories of base images, which only {@code buildBaseImage} may write. The check includes the part
+     * of the path that comes from {@code registry}.
      */
     private static void refuseBases(ArgumentReader reader, AppImageBuild.Request request, Optional<String> registry) {
         String repository = ImageDestination.path(registry, request.app());
@@ -157,7 +156,7 @@ public record BuildImageArgs(AppImageBuild.Request request, Optional<String> reg
         return new Stands(reader.get(BASE), reader.find(TYPE));
     }
 
-    /** Labels, each {@code key=value}. */
+    /** Parses labels of the form {@code key=value}. */
     private static SortedMap<String, String> labels(Argument argument) {
         SortedMap<String, String> labels = new TreeMap<>();
         for (String text : argument.texts()) {

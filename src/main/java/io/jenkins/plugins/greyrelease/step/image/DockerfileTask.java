@@ -20,7 +20,7 @@ import java.util.List;
 final class DockerfileTask {
     private DockerfileTask() {}
 
-    /** @throws RefusedException if no cluster is configured for builds, or the run may not build there */
+    /** @throws RefusedException if no cluster is configured for builds, or the run may not build in that cluster */
     static ImageRun.Work prepared(
             StepEnvironment host,
             BuildContext bench,

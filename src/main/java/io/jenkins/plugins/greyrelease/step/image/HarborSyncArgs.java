@@ -22,11 +22,11 @@ import java.util.Optional;
 /**
  * The arguments of {@code harborSync}.
  *
- * @param image with a tag or a digest, or both
- * @param to names of registries, in order
- * @param via how to copy
- * @param timeout of all of it, more than 0
- * @param maxSeverity the worst allowed vulnerability; empty: not checked
+ * @param image a reference with a tag, a digest, or both
+ * @param to the names of the destination registries, in order
+ * @param via the copy method
+ * @param timeout the total timeout; must be positive
+ * @param maxSeverity the highest allowed vulnerability severity, or empty to skip the check
  * @param signed whether the image must be signed
  */
 public record HarborSyncArgs(
@@ -64,7 +64,7 @@ public record HarborSyncArgs(
             .help("Brings one image, by digest, to other registries and proves that it is there.")
             .parameters(IMAGE, TO, VIA, TIMEOUT, MAX_SEVERITY, SIGNED);
 
-    /** Replaces an invalid image until all problems are reported. */
+    /** A placeholder for an invalid image, so that parsing can continue and report all problems. */
     private static final ImageRef NO_IMAGE = ImageRef.of("none");
 
     public HarborSyncArgs {
@@ -72,10 +72,9 @@ public record HarborSyncArgs(
     }
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static HarborSyncArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
@@ -113,12 +112,12 @@ public record HarborSyncArgs(
         return to;
     }
 
-    /** Only existing registries; unknown ones are reported when the task begins. */
     @Override
     public boolean isCheck() {
         return maxSeverity.isPresent() || signed;
     }
 
+    /** Lists only existing registries. Unknown ones are reported when the task starts. */
     @Override
     public List<String> pushes(Registries registries) {
         return to.stream()

@@ -35,13 +35,15 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code harborSync}: looks up the image's digest and copies it to every named registry. Idempotent: run again, it does
- * only what is left.
+ * Runs {@code harborSync}: resolves the image's digest and copies the image to every named registry. Idempotent: a
+ * rerun does only the remaining work.
  *
- * <p>Threads: everything happens on the host's threads.
+ * <p>Runs on the host's threads.
  */
 final class HarborSyncRun implements RunningTask {
-    /** How long to check at least after a restart, even if the time is up: the image may be there by now. */
+    /**
+     * The minimum time granted after a restart, even past the deadline, because the image may have arrived meanwhile.
+     */
     private static final Duration LAST_LOOK = Duration.ofMinutes(1);
 
     private final StepEnvironment host;
@@ -81,8 +83,8 @@ final class HarborSyncRun implements RunningTask {
     }
 
     /**
-     * Refuses a base image whose tag does not stand for the given digest: the copies of a base image must have the same
-     * tags.
+     * Rejects a base image whose tag does not resolve to the given digest, because all copies of a base image must have
+     * the same tags.
      */
     private CompletableFuture<Void> baseIsWhole(Registry source) {
         ImageRef image = args.image();
@@ -103,7 +105,7 @@ final class HarborSyncRun implements RunningTask {
         });
     }
 
-    /** The image with the digest that its tag had when this step began, perhaps before a restart. */
+    /** Returns the image, pinned to the digest that this step stored before a restart, if any. */
     private ImageRef meant() {
         Optional<ImageRef> before =
                 host.kept(TagResolver.note(args.image())).map(Digest::of).map(args.image()::at);

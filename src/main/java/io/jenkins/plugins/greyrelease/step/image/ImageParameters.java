@@ -12,7 +12,7 @@ import java.time.OffsetDateTime;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The parameters that the steps that build images have in common. */
+/** The parameters shared by the steps that build images. */
 final class ImageParameters {
     private static final Pattern REGISTRY_AND_PROJECT =
             Pattern.compile("[A-Za-z0-9](?:[A-Za-z0-9._:-]{0,253})(?:/[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*)*");
@@ -43,7 +43,7 @@ final class ImageParameters {
 
     private ImageParameters() {}
 
-    /** Part of the path in a registry. */
+    /** Declares a parameter that is part of a repository path. */
     static Parameter<String> repository(String name, String label) {
         return Parameter.text(name, label)
                 .matching(
@@ -52,12 +52,12 @@ final class ImageParameters {
                                 + " parts");
     }
 
-    /** A path in the image. */
+    /** Declares a parameter that is an absolute path in the image. */
     static Parameter<String> imagePath(String name, String label) {
         return Parameter.text(name, label).check(ImageNamePatterns::isAbsolute, ImageNamePatterns.ABSOLUTE);
     }
 
-    /** A path in the workspace, without trailing slashes; empty if it was not given. */
+    /** Parses a workspace path and removes trailing slashes. Returns empty if the argument was not given. */
     static Optional<String> workspacePath(Argument argument) {
         Optional<String> path = argument.text();
         path.filter(text -> !ImageNamePatterns.isInside(text))

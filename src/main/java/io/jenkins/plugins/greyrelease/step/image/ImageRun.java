@@ -24,14 +24,14 @@ final class ImageRun implements RunningTask {
     private volatile Work work;
 
     /**
-     * A build that is ready to begin.
+     * A prepared build.
      *
-     * @param build begins it
-     * @param status what the build does now, in words
+     * @param build starts the build
+     * @param status describes the build's current activity
      */
     record Work(Supplier<CompletableFuture<BuiltImage>> build, Supplier<String> status) {}
 
-    /** @param prepare reads what the build needs to begin */
+    /** @param prepare reads the inputs that the build needs before it can start */
     ImageRun(StepEnvironment host, Function<BuildContext, CompletableFuture<Work>> prepare) {
         this.host = host;
         this.prepare = prepare;

@@ -1,2 +1,2 @@
-/** {@code buildImage}, {@code buildBaseImage} and {@code harborSync}. */
+/** The {@code buildImage}, {@code buildBaseImage} and {@code harborSync} steps. */
 package io.jenkins.plugins.greyrelease.step.image;

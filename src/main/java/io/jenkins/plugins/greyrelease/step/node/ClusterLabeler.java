@@ -28,10 +28,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Changes the node labels of one cluster, one node at a time, while it holds the cluster's Lease. Without the Lease,
- * two runs could each take one of a workload's last two nodes.
+ * Changes the node labels of one cluster, one node at a time, while holding a Lease in that cluster. Without the Lease,
+ * two runs could each relabel one of a workload's last two nodes.
  *
- * <p>Threads: everything happens on the step's serial executor.
+ * <p>Runs on the step's serial executor.
  */
 final class ClusterLabeler {
     private static final String LEASE_NAMESPACE = "default";
@@ -64,7 +64,10 @@ final class ClusterLabeler {
     private boolean locked;
     private boolean stopped;
 
-    /** @param targets for each node of the table, all its labels as the step first read them and as they should be */
+    /**
+     * @param targets for each node in the table, the values of its labels when the step first read them, and the
+     *     desired values
+     */
     ClusterLabeler(StepEnvironment host, Executor serial, Cluster cluster, List<NodeChange> targets, boolean force) {
         this.host = host;
         this.serial = serial;
@@ -82,7 +85,7 @@ final class ClusterLabeler {
         return reader.read().thenApplyAsync(found -> plan(current, found).risks(), serial);
     }
 
-    /** Completes when a fresh read shows the wanted labels on all nodes, or after {@link #stop}. */
+    /** Completes when a new read shows the desired labels on all nodes, or after {@link #stop}. */
     CompletableFuture<Void> apply() {
         lease.acquire(this::logHolder, this::leaseFailed).thenRun(() -> begin(true));
         return done.handleAsync((nothing, failure) -> unlock(failure), serial)
@@ -95,12 +98,13 @@ final class ClusterLabeler {
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> released = lease.giveUp();
-        // Releasing retries for minutes in an unreachable cluster, and the Lease expires anyway.
+        // Do not wait if the cluster is unreachable. Releasing the Lease would retry for minutes, and it expires
+        // anyway.
         boolean wait = locked && (failure == null || Status.of(failure) != Status.OPEN);
         return wait ? released : CompletableFuture.completedFuture(null);
     }
 
-    /** Starts no further write. */
+    /** Prevents any further write from starting. */
     void stop() {
         stopped = true;
         if (!started) {

@@ -14,7 +14,10 @@ final class CsvNodeTable {
     private static final List<Character> SEPARATORS = List.of('\t', ';', ',', '|');
     private static final int MAX_TITLE_ROWS = 20;
     private static final int MAX_NOTED_LINES = 10;
-    /** In lower case, or in any case if it has a digit or punctuation: a capitalized word is a title. */
+    /**
+     * Matches a lower-case name, or a name in any case that has a digit or punctuation. A plain capitalized word is
+     * treated as a title.
+     */
     private static final Pattern NODE_NAME =
             Pattern.compile("(?i)(?=.*[-.0-9])[a-z][-a-z0-9.]*|(?-i)[a-z0-9][-a-z0-9.]*");
 
@@ -55,7 +58,8 @@ final class CsvNodeTable {
             try {
                 header(new SheetReader(text, separator), table).ifPresent(headers::add);
             } catch (IllegalArgumentException e) {
-                // With the wrong separator, quotes may seem unbalanced. That counts only if no separator fits.
+                // With the wrong separator, quotes may seem unbalanced. The error is reported only if no separator
+                // fits.
                 errors.add(e.getMessage());
             }
         }
@@ -116,7 +120,7 @@ final class CsvNodeTable {
         }
     }
 
-    /** Sorting a whole sheet moves the header between the nodes. */
+    /** Detects node rows above the header, which happens when a whole sheet is sorted. */
     private void checkTitle(Row row) {
         if (width(row) >= header.width() && NODE_NAME.matcher(node(row)).matches() && !row.isComment()) {
             problem(
@@ -157,7 +161,7 @@ final class CsvNodeTable {
         }
     }
 
-    /** A comment with all columns is probably a node that was commented out, so the log names it. */
+    /** A comment with all columns is probably a node that was commented out, so its line number is logged. */
     private void comment(Row row) {
         if (width(row) < header.width()) {
             return;

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reads a node table from JSON. It reads tokens instead of building a tree, which keeps numbers as they are written
- * ({@code 1.10}), shows duplicate keys, and needs little memory.
+ * Reads a node table from JSON. Streaming instead of building a tree preserves numbers as written ({@code 1.10}),
+ * detects duplicate keys, and needs little memory.
  */
 final class JsonNodeTable {
     private static final JsonFactory JSON = JsonFactory.builder()

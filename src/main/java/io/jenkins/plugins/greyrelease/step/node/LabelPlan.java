@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The order in which the nodes of one cluster are changed, and what that puts at risk. The step can be killed after
- * any write, so every intermediate state must leave each workload a node. Pure.
+ * The order in which the nodes of one cluster are relabelled, and the risks of doing so. The step can be killed after
+ * any write, so every intermediate state must leave each workload a usable node. Has no side effects.
  *
  * @param order all changes
- * @param risks one message for each; the step needs {@code force} to accept them
+ * @param risks one message for each risk; the step needs {@code force} to accept them
  */
 record LabelPlan(List<NodeChange> order, List<String> risks) {
     /** Kubernetes itself acts on these labels. */
@@ -37,7 +37,10 @@ record LabelPlan(List<NodeChange> order, List<String> risks) {
 
     /** A node before and after its change. */
     private record Transition(NodeChange change, Node before, Node after) {
-        /** +1 if the node starts to pass the test, -1 if it stops. */
+        /**
+         * Returns +1 if the change makes the node pass the test, -1 if it makes the node fail the test, and otherwise
+         * 0.
+         */
         int effect(Predicate<Node> test) {
             return (test.test(after) ? 1 : 0) - (test.test(before) ? 1 : 0);
         }
@@ -60,7 +63,7 @@ record LabelPlan(List<NodeChange> order, List<String> risks) {
         }
     }
 
-    /** @param nodes by name; has the node of each change */
+    /** @param nodes the nodes by name; must contain the node of each change */
     static LabelPlan of(List<NodeChange> changes, Map<String, Node> nodes, List<Workload> workloads) {
         List<Transition> transitions = changes.stream()
                 .map(change ->
@@ -127,7 +130,8 @@ record LabelPlan(List<NodeChange> order, List<String> risks) {
             if (workload.type() == Workload.Type.NEEDS_NODE
                     && seen.add(List.of(workload.fit(), workload.topologyKeys()))
                     && changes.stream().anyMatch(each -> each.effect(workload::matches) < 0)) {
-                // Both count: cordoned nodes are of no use now, and they are all that is left during a maintenance.
+                // Count nodes both with and without regard to cordons. Cordoned nodes are unusable now, but during
+                // maintenance they may be the only ones left.
                 supplies.add(new Supply(workload.name(), workload::matches, nodes));
                 supplies.add(new Supply(workload.name(), workload::canStartOn, nodes));
             }
@@ -135,7 +139,9 @@ record LabelPlan(List<NodeChange> order, List<String> risks) {
         return supplies;
     }
 
-    /** Puts the changes that take a node from no workload first, and defers those that would take the last one. */
+    /**
+     * Orders first the changes that cost no workload a node, and defers those that would remove a workload's last node.
+     */
     private static List<NodeChange> order(List<Transition> transitions, List<Supply> supplies, Set<String> risks) {
         Map<Boolean, List<Transition>> takesNode = transitions.stream()
                 .collect(Collectors.partitioningBy(

@@ -4,18 +4,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What a label of a node may be: what Kubernetes takes, without those that are not ours to set. */
+/** Validates node labels. It accepts what Kubernetes accepts, except keys reserved for the kubelet or this plugin. */
 final class LabelText {
     private static final Pattern KEY = Pattern.compile(
             "([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?");
     private static final Pattern VALUE = Pattern.compile("([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?");
-    /** The kubelet sets them, and pods are placed by them. */
+    /** The kubelet sets these labels, and scheduling depends on them. */
     private static final Set<String> KUBELETS =
             Set.of("kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch");
 
     private LabelText() {}
 
-    /** Why it is no label; empty: it may be one. */
+    /** Returns an error message if the key is not a valid label key. */
     static Optional<String> malformed(String key) {
         return KEY.matcher(key).matches()
                 ? Optional.empty()
@@ -23,7 +23,7 @@ final class LabelText {
                         + " a domain and a slash");
     }
 
-    /** Why it is no label that others may set. */
+    /** Returns an error message if the key is invalid or reserved. */
     static Optional<String> wrongKey(String key) {
         if (malformed(key).isPresent()) {
             return malformed(key);

@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What changes on a node.
+ * The label changes of one node. An empty value means that the label is absent.
  *
- * @param before values by label; an empty one: the label is not there
- * @param after likewise
+ * @param before the old values, by label key
+ * @param after the new values, by label key
  */
 record NodeChange(String cluster, String node, Map<String, String> before, Map<String, String> after) {
 
-    /** Returns empty if the node has the wanted labels already. */
+    /** Returns empty if the node already has the desired labels. */
     static Optional<NodeChange> of(String cluster, Node node, Map<String, String> wanted) {
         Map<String, String> has = labels(node);
         Map<String, String> before = new TreeMap<>();
@@ -68,7 +68,7 @@ record NodeChange(String cluster, String node, Map<String, String> before, Map<S
         return Patch.merge(patch.toString());
     }
 
-    /** {@code gd9-a-node-1: rack r11 → r12, type new: large}. */
+    /** Returns a description such as {@code gd9-a-node-1: rack r11 → r12, type none → large}. */
     String words() {
         return node + ": "
                 + after.entrySet().stream()

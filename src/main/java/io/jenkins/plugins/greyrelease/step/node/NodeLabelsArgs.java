@@ -20,11 +20,11 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The arguments of {@code nodeLabels}.
  *
- * @param file of the workspace; empty: the CMDB is asked
- * @param columns labels by the columns that they come from; none: each column is a label
- * @param clusters names or {@code label:value}, in order; empty: all
+ * @param file a workspace file, or empty to query the CMDB
+ * @param columns maps column names to label keys; if empty, each column becomes a label of the same name
+ * @param clusters names or {@code label:value}, in order; empty for all clusters
  * @param apply whether nodes are changed
- * @param force whether changes that can disrupt workloads are made too
+ * @param force whether to also make changes that can disrupt workloads
  */
 public record NodeLabelsArgs(
         Optional<String> file, Map<String, String> columns, List<String> clusters, boolean apply, boolean force)
@@ -53,10 +53,9 @@ public record NodeLabelsArgs(
     }
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static NodeLabelsArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
@@ -87,7 +86,7 @@ public record NodeLabelsArgs(
         return columns;
     }
 
-    /** Nodes are in none: all must be allowed. */
+    /** Returns an empty string, because nodes are cluster-scoped. The run must be allowed to use all namespaces. */
     @Override
     public String namespace() {
         return "";

@@ -24,13 +24,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * {@code nodeLabels}: reads the table and all nodes, shows what differs and what that puts at risk, and with {@code
- * apply} changes it, cluster by cluster. A step that runs again changes the rest.
+ * Runs {@code nodeLabels}: reads the table and all nodes, then logs the differences and their risks. With {@code apply}
+ * it makes the changes, one cluster at a time. A rerun makes the remaining changes.
  *
- * <p>Threads: everything happens one after the other on the host's threads.
+ * <p>Runs serially on the host's threads.
  */
 final class NodeLabelsRun extends AbstractTask {
-    /** The log has as many single changes; all are in what the step returns. */
+    /** The maximum number of changes that are logged. The step's result contains all of them. */
     private static final int MOST_SHOWN = 50;
 
     private final NodeLabelsArgs args;
@@ -145,7 +145,7 @@ final class NodeLabelsRun extends AbstractTask {
         }
     }
 
-    /** One cluster after the other, so that a wrong table can be stopped before it has reached all of them. */
+    /** Changes one cluster at a time, so that a user can stop a wrong table before it reaches all clusters. */
     private void apply(int index) {
         if (stoppedBy != null) {
             end(Status.ABORTED, "stopped by " + stoppedBy + "; " + sofar());

@@ -26,9 +26,9 @@ record NodeTable(String source, List<Row> rows, List<String> notes) {
     /**
      * One node.
      *
-     * @param number among the nodes of the table, from 1
-     * @param cluster empty: the one cluster that has a node of this name
-     * @param labels with their values; an empty value removes the label
+     * @param number the position among the table's nodes, from 1
+     * @param cluster if empty, the only cluster that has a node of this name
+     * @param labels the label values; an empty value removes the label
      */
     record Row(int number, int line, String node, String cluster, Map<String, String> labels) {
         Row {
@@ -45,8 +45,8 @@ record NodeTable(String source, List<Row> rows, List<String> notes) {
     }
 
     /**
-     * The form in which names of nodes and clusters are compared. No two of them differ only in case, in the width of
-     * their characters or in a final period, so these differences never select the wrong one.
+     * Normalizes a node or cluster name for comparison. Real names never differ only in case, character width or a
+     * trailing period, so ignoring these differences cannot select the wrong one.
      */
     static String canonical(String name) {
         String plain = Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
@@ -56,8 +56,8 @@ record NodeTable(String source, List<Row> rows, List<String> notes) {
     /**
      * Reads CSV with a header, or JSON: a list of objects, or an object with one such list.
      *
-     * @param columns labels by columns; none: each column is a label
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @param columns maps column names to label keys; if empty, each column becomes a label
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     static NodeTable read(String source, String text, Map<String, String> columns) {
         NodeTableBuilder table = new NodeTableBuilder(source, columns);

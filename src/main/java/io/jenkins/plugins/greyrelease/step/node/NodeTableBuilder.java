@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Validates and collects the rows of a node table, whatever its format. Limits bound the memory that it needs. */
+/** Validates and collects the rows of a node table in any format. Size limits bound the memory use. */
 final class NodeTableBuilder {
     static final int MAX_ROWS = 100_000;
     private static final int MAX_VALUES = 500_000;
@@ -31,7 +31,7 @@ final class NodeTableBuilder {
         this.columns = columns;
     }
 
-    /** Labels by columns; none: each column is a label. */
+    /** Maps column names to label keys. If empty, each column becomes a label. */
     Map<String, String> columns() {
         return columns;
     }
@@ -44,8 +44,8 @@ final class NodeTableBuilder {
     /**
      * Records a problem.
      *
-     * @param message follows the name of the source
-     * @throws BadArgumentsException if there are so many that reading on is pointless
+     * @param message appended to the name of the source
+     * @throws BadArgumentsException if there are too many problems to continue
      */
     void problem(String message) {
         if (problems.size() == MAX_PROBLEMS) {

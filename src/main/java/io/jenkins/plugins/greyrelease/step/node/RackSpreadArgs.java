@@ -25,11 +25,12 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The arguments of {@code rackSpread}.
  *
- * @param namespace whose apps are looked at; empty: all
- * @param clusters names or {@code label:value}, in order; empty: all
- * @param label of nodes, which says their rack
- * @param share of its pods, in percent, that an app may have on one rack
- * @param canaryBatch the arguments of that step that bring the constraint; empty: nothing is released
+ * @param namespace the namespace to check, or empty for all
+ * @param clusters names or {@code label:value}, in order; empty for all clusters
+ * @param label the node label that identifies the rack
+ * @param share the maximum percentage of an app's pods on one rack
+ * @param canaryBatch the {@code canaryBatch} arguments that release the spread constraint, or empty if nothing is
+ *     released
  */
 public record RackSpreadArgs(
         String namespace, List<String> clusters, String label, int share, Optional<Map<String, Object>> canaryBatch)
@@ -65,10 +66,9 @@ public record RackSpreadArgs(
     }
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static RackSpreadArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
@@ -124,7 +124,7 @@ public record RackSpreadArgs(
         return canaryBatch.isPresent();
     }
 
-    /** Only looks; a release begins by {@link #canaryBatch}. */
+    /** This task only reads. A release is started through {@link #canaryBatch} instead. */
     @Override
     public RunningTask run(StepEnvironment host, List<FleetMember> members, TaskRunner.Rules rules) {
         return new RackSpreadRun(host, this, members);

@@ -24,9 +24,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** {@code rackSpread} without {@code apply}: reads nodes and pods, and says what one rack would take. */
+/**
+ * Runs {@code rackSpread} without {@code apply}: reads nodes and pods, and reports the apps that would lose too many
+ * pods if one rack failed.
+ */
 final class RackSpreadRun extends AbstractTask {
-    /** The log names as many things of a kind; all crowded apps are in what the step returns. */
+    /** The maximum number of apps logged for each cluster. The step's result contains all affected apps. */
     private static final int MOST_SHOWN = 50;
 
     private static final int MOST_NAMED = 10;
@@ -40,7 +43,7 @@ final class RackSpreadRun extends AbstractTask {
         this.members = List.copyOf(members);
     }
 
-    /** What a cluster has, or why it does not say. */
+    /** The review of one cluster, or the failure to read it. */
     private record Answer(String cluster, RackReview review, Throwable failure) {}
 
     @Override

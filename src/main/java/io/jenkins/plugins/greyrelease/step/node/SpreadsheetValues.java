@@ -33,7 +33,7 @@ final class SpreadsheetValues {
         return ERROR.matcher(cell).matches();
     }
 
-    /** What the value probably is instead of what the user typed. */
+    /** Describes how the value was probably corrupted, or returns empty if it looks intact. */
     static Optional<String> suspicion(String value) {
         if (DATE.matcher(value).matches()) {
             return Optional.of("a value that a spreadsheet turned into a date");

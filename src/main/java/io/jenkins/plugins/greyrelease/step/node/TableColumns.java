@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The positions of the columns that are used, in a CSV header or among the keys of a JSON object.
+ * The positions of the used columns, in a CSV header or among the keys of a JSON object.
  *
- * @param node -1 if it is missing
- * @param cluster -1 if it is missing
+ * @param node the position of the node column, or -1 if it is missing
+ * @param cluster the position of the cluster column, or -1 if it is missing
  * @param labels positions by label key
- * @param problems why the columns cannot be used
+ * @param problems the reasons why the columns cannot be used
  */
 record TableColumns(int node, int cluster, Map<String, Integer> labels, List<String> problems) {
     static final String NODE = "node";
     static final String CLUSTER = "cluster";
 
-    /** @param wanted labels by columns; none: each column is a label */
+    /** @param wanted maps column names to label keys; if empty, each column becomes a label */
     static TableColumns of(List<String> names, Map<String, String> wanted) {
         List<String> problems = new ArrayList<>();
         int node = find(NODE, names, problems);

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The difference between a node table and the nodes of the clusters. Pure.
+ * The difference between a node table and the nodes of the clusters. Has no side effects.
  *
  * @param changes in the order of the clusters and their nodes
- * @param targets like the changes, but for every node of the table and with all its labels in the table
+ * @param targets like the changes, but for every node in the table and including its unchanged labels
  * @param unknown rows that match no node
  */
 record TableDiff(List<NodeChange> changes, List<NodeChange> targets, List<String> unknown) {

@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A pod, or a pod template, whose placement may depend on node labels. Pure.
+ * A pod, or a pod template, whose placement may depend on node labels.
  *
  * @param name such as {@code deployment shop/cart}
- * @param node where the pod runs; empty for a template and for a pod that is not scheduled yet
+ * @param node the pod's node; empty for a template and for a pod that is not scheduled yet
  * @param topologyKeys labels that a node must have, with any value, to get a new pod
- * @param hasClaim whether it mounts a persistent volume
+ * @param hasClaim whether the pod mounts a persistent volume
  */
 record Workload(String name, Type type, String node, NodeFit fit, Set<String> topologyKeys, boolean hasClaim) {
     enum Type {

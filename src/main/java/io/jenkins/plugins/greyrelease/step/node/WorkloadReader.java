@@ -15,7 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Lists the workloads of a cluster. Without the permission for a kind it warns once and continues. Thread-safe. */
+/**
+ * Lists the workloads of a cluster. If it lacks the permission for a kind, it warns once and continues. Thread-safe.
+ */
 final class WorkloadReader {
     private static final List<Kind<?>> KINDS = List.of(Kind.DEPLOYMENT, Kind.STATEFUL_SET, Kind.DAEMON_SET, Kind.POD);
 

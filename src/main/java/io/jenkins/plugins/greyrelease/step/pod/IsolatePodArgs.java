@@ -26,12 +26,12 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The arguments of {@code isolatePod}.
  *
- * @param clusters names or {@code label:value}, in order; empty: all that run the app
- * @param deployment name of the app
- * @param pod its name; empty: the worst one
+ * @param clusters names or {@code label:value}, in order; if empty, all clusters that run the app
+ * @param deployment the app's name
+ * @param pod the pod's name, or empty for the pod with the most restarts
  * @param podSelector labels that the pod must have
- * @param keep how long it runs on
- * @param force whether it is taken even if it is needed
+ * @param keep how long the isolated pod keeps running
+ * @param force whether to isolate the pod even if the app needs it
  */
 public record IsolatePodArgs(
         List<String> clusters,
@@ -61,7 +61,7 @@ public record IsolatePodArgs(
             .parameters(APP, POD, NAMESPACE, CLUSTERS, POD_SELECTOR, KEEP, FORCE)
             .first(NAMESPACE, CLUSTERS, KEEP);
 
-    /** Instead of a pod's name. */
+    /** The value of {@code pod} that selects the pod with the most restarts. */
     static final String WORST = "worst";
 
     public IsolatePodArgs {
@@ -69,10 +69,9 @@ public record IsolatePodArgs(
     }
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static IsolatePodArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);

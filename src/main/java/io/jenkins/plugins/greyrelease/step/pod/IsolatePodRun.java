@@ -39,18 +39,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * {@code isolatePod}: chooses the pod and reports the result. One write takes the pod out of everything and limits its
- * time. Its ReplicaSet then lets it go and makes another one.
+ * Runs {@code isolatePod}: chooses the pod and reports the result. A single write removes the pod from all selectors
+ * and sets its deadline. Its ReplicaSet then orphans it and creates a replacement.
  *
- * <p>Threads: as {@link StepEnvironment} says.
+ * <p>See {@link StepEnvironment} for threading.
  */
 final class IsolatePodRun extends AbstractTask {
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    /** How often to look for the pod that takes its place. */
+    /** The maximum number of polls for the replacement pod. */
     private static final int WAITS = 30;
-    /** Under this name the step notes which pod it takes, so that it takes no other one after a restart. */
+    /** The key under which the step stores the chosen pod, so that it does not isolate another one after a restart. */
     private static final String CHOSEN = "isolated";
-    /** The cluster of that pod; a step that an earlier version started has not stored it. */
+    /** The key for the chosen pod's cluster. Absent for steps that an earlier plugin version started. */
     private static final String CHOSEN_CLUSTER = "isolatedIn";
 
     private final IsolatePodArgs args;
@@ -83,7 +83,7 @@ final class IsolatePodRun extends AbstractTask {
                 .thenCompose(this::decide);
     }
 
-    /** The answer of a cluster, or why there is none. */
+    /** The pods read from one cluster, or the failure to read them. */
     private record Look(Optional<PodSurroundings> seen, Optional<KubeException> failure) {}
 
     private CompletableFuture<Look> look(FleetMember member) {
@@ -119,11 +119,11 @@ final class IsolatePodRun extends AbstractTask {
                             args.podSelector(), pod.getMetadata().getLabels()),
                     name);
         } catch (RefusedException e) {
-            // a cluster that does not answer may have it
+            // The pod may be in an unreachable cluster.
             throw failures.isEmpty() ? e : failures.get(0);
         }
         failures.forEach(each -> host.log("not looked at: " + each.getMessage()));
-        // A named pod was found, but the worst pod may be in the cluster that is missing.
+        // A named pod was found, but the worst pod may be in the unreachable cluster.
         return args.pod().isPresent() || Status.of(failures, Status.SUCCESS) != Status.OPEN
                 ? isolate(choice)
                 : isolate(choice).thenApply(end -> end.status() == Status.SUCCESS ? partial(end, choice) : end);
@@ -204,8 +204,8 @@ final class IsolatePodRun extends AbstractTask {
     }
 
     /**
-     * Adds the isolation to the history unless it is there: the process that isolated the pod may have been killed
-     * first. A failure is only logged, because the pod is isolated anyway.
+     * Adds the isolation to the history unless it is already recorded. The process that isolated the pod may have been
+     * killed before recording it. A failure is only logged, because the pod is isolated anyway.
      */
     private CompletableFuture<Void> record(Cluster cluster, IsolatedPod pod) {
         if (!pod.by().equals(host.by())) {
@@ -228,7 +228,7 @@ final class IsolatePodRun extends AbstractTask {
                 });
     }
 
-    /** Waits until the ReplicaSet has made another pod; empty if it does not. */
+    /** Waits for the ReplicaSet to create a replacement pod. Returns its name, or an empty string if none appears. */
     private CompletableFuture<String> successor(PodSurroundings where, Pod isolated, int waits) {
         status = "waits for the pod that takes the place of "
                 + isolated.getMetadata().getName();

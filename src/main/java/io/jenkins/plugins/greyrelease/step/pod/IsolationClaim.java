@@ -17,7 +17,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>An isolation claims its pod, lists the pods, counts all claimed ones as gone, and then isolates its pod under the
  * resourceVersion from that list. Removing a claim changes the resourceVersion, so the isolation that relied on it gets
- * a conflict and starts again. Any claim can therefore be removed safely, and that of a killed process needs no expiry.
+ * a conflict and starts again. Any claim can therefore be removed safely, and a claim left by a killed process needs no
+ * expiry.
  */
 final class IsolationClaim {
     private static final String KEY = ReleaseLabels.MANAGER + "/isolating";
@@ -44,7 +45,7 @@ final class IsolationClaim {
                 .build();
     }
 
-    /** Removes the claim from the pod as it is now; succeeds if the pod is gone. */
+    /** Removes the claim regardless of the pod's resourceVersion. Succeeds if the pod is gone. */
     static CompletableFuture<Void> remove(Cluster cluster, String namespace, String pod) {
         Patch removal = Patch.merge("{\"metadata\":{\"annotations\":{\"" + KEY + "\":null}}}");
         return KubeCalls.orElse(

@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Which labels a pod loses, so that controllers, Services and disruption budgets no longer find it. Labels by which
- * NetworkPolicies find it stay, unless something that it must leave finds it by them alone.
+ * Determines the labels to remove from a pod so that controllers, Services and disruption budgets no longer select it.
+ * Labels that NetworkPolicies use are kept, unless removing them is the only way to leave one of those selectors.
  *
- * @param kept the labels that stay
- * @param ended NetworkPolicies that no longer find it
- * @param staying what still finds it, because it demands no label that could be removed
+ * @param kept the labels that remain
+ * @param ended the NetworkPolicies that no longer select the pod
+ * @param staying the selectors that still match the pod, because they require no label that could be removed
  */
 record LabelRemoval(Map<String, String> kept, List<PodFinder> ended, List<PodFinder> staying) {
 
@@ -25,10 +25,10 @@ record LabelRemoval(Map<String, String> kept, List<PodFinder> ended, List<PodFin
     }
 
     /**
-     * Chooses them.
+     * Chooses the labels to remove.
      *
-     * @param labels of the pod
-     * @param all everything in its namespace that finds pods
+     * @param labels the pod's labels
+     * @param all all pod selectors in the pod's namespace
      */
     static LabelRemoval of(Map<String, String> labels, List<PodFinder> all) {
         List<PodFinder> left =
@@ -54,7 +54,10 @@ record LabelRemoval(Map<String, String> kept, List<PodFinder> ended, List<PodFin
                 all.stream().filter(each -> each.isLeft() && each.finds(kept)).toList());
     }
 
-    /** Of the labels by which the pod is still found, the one that the fewest policies demand. */
+    /**
+     * Chooses the next label to remove. Among the labels that still make a selector match, it picks the one that the
+     * fewest policies require.
+     */
     private static Optional<String> next(Map<String, String> kept, List<PodFinder> left, List<PodFinder> policies) {
         return left.stream()
                 .filter(each -> each.finds(kept))

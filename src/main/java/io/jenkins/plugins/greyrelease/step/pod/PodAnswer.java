@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What became of a command in one pod.
+ * The result of a command in one pod.
  *
- * @param result empty: it did not run, or did not end
- * @param problem why; empty if there is a result
+ * @param result empty if the command did not run or did not finish
+ * @param problem the reason for a missing result, otherwise empty
  */
 record PodAnswer(String cluster, String pod, String container, Optional<PodCommand.Result> result, String problem) {
 
@@ -21,10 +21,10 @@ record PodAnswer(String cluster, String pod, String container, Optional<PodComma
         return result.filter(each -> each.exitCode() == 0).isEmpty();
     }
 
-    /** What makes two answers the same. */
+    /** The key by which results are grouped. */
     private record Same(String container, Optional<PodCommand.Result> result, String problem) {}
 
-    /** Equal answers together: those that most pods gave first. */
+    /** Groups equal results, with the largest group first. */
     static List<List<PodAnswer>> grouped(List<PodAnswer> all) {
         Map<Same, List<PodAnswer>> groups = new LinkedHashMap<>();
         all.forEach(each -> groups.computeIfAbsent(
@@ -35,7 +35,7 @@ record PodAnswer(String cluster, String pod, String container, Optional<PodComma
                 .toList();
     }
 
-    /** A group in words: where, how it ended, and what was written. */
+    /** Describes a group: its pods, the exit code and the output. */
     static String words(List<PodAnswer> group) {
         PodAnswer one = group.get(0);
         Map<String, List<String>> places = new TreeMap<>();
@@ -61,7 +61,7 @@ record PodAnswer(String cluster, String pod, String container, Optional<PodComma
         return output.isBlank() ? "" : "\n" + output.stripTrailing();
     }
 
-    /** A group as the step returns it. */
+    /** Converts a group to the form that the step returns. */
     static Map<String, Object> map(List<PodAnswer> group) {
         PodAnswer one = group.get(0);
         Map<String, Object> map = new LinkedHashMap<>();

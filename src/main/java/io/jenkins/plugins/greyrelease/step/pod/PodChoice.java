@@ -10,14 +10,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The pod that is isolated.
+ * The pod chosen for isolation.
  *
- * @param where the cluster that has it
+ * @param where the state of the pod's cluster
  */
 record PodChoice(PodSurroundings where, Pod pod) {
     private static final int MOST_SHOWN = 10;
 
-    /** The worst first: by restarts, then those that are not ready, then the oldest. */
+    /** Orders pods by most restarts, then unready before ready, then oldest first. */
     private static final Comparator<PodChoice> WORST_FIRST = Comparator.comparingInt(
                     (PodChoice each) -> -PodState.restarts(each.pod()))
             .thenComparing(each -> PodState.ready(each.pod()))
@@ -25,11 +25,11 @@ record PodChoice(PodSurroundings where, Pod pod) {
             .thenComparing(PodChoice::name);
 
     /**
-     * Chooses it.
+     * Chooses the pod.
      *
-     * @param wanted which pods come into question
-     * @param name of the pod; empty: the worst
-     * @throws RefusedException if there is none, or two have the name
+     * @param wanted selects the eligible pods
+     * @param name the pod's name, or empty for the worst pod
+     * @throws RefusedException if no pod matches, or several pods have the name
      */
     static PodChoice of(List<PodSurroundings> clusters, Predicate<Pod> wanted, Optional<String> name) {
         List<PodChoice> all = clusters.stream()

@@ -33,13 +33,13 @@ import java.util.regex.Pattern;
 /**
  * The arguments of {@code podExec}.
  *
- * @param clusters names or {@code label:value}, in order; empty: all that run the app
- * @param deployment name of the app
+ * @param clusters names or {@code label:value}, in order; if empty, all clusters that run the app
+ * @param deployment the app's name
  * @param command the program and its arguments
- * @param pods which pods
- * @param container its name; empty: the pod's default
- * @param limits of time, parallel pods and output
- * @param ignoresFailures whether the step succeeds although the command fails
+ * @param pods selects the pods
+ * @param container the container's name, or empty for the pod's default
+ * @param limits the limits for time, parallelism and output
+ * @param ignoresFailures whether the step succeeds even if the command fails
  */
 public record PodExecArgs(
         List<String> clusters,
@@ -98,8 +98,8 @@ public record PodExecArgs(
             .first(NAMESPACE, CLUSTERS, IMAGE);
 
     /**
-     * Runs the rest of the command as the user that is its first word, by whatever the image has. {@code setpriv} of
-     * BusyBox cannot do it, so it is tried first.
+     * A script that runs a command as the user given in its first argument, with whichever tool the image has.
+     * BusyBox's {@code setpriv} cannot switch users, so {@code setpriv} is tested before it is used.
      */
     private static final String SWITCH_USER = """
             u=$1; shift
@@ -119,20 +119,19 @@ public record PodExecArgs(
     }
 
     /**
-     * Which pods of the app.
+     * Selects pods of the app.
      *
-     * @param image tag, name with tag, or the whole reference; empty: any
+     * @param image a tag, a name with a tag, or a full reference; empty for any image
      */
     record Which(Optional<String> image, LabelSelector selector) {}
 
-    /** @param output bytes that are kept for each pod */
+    /** @param output the number of output bytes kept for each pod */
     record Limits(Duration time, int parallel, int output) {}
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static PodExecArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
@@ -152,13 +151,13 @@ public record PodExecArgs(
         return args;
     }
 
-    /** The words of {@code onFailure}. */
+    /** The allowed values of {@code onFailure}. */
     private enum OnFailure {
         FAIL,
         IGNORE
     }
 
-    /** As they were given: blanks in arguments may have a meaning. */
+    /** Parses the command. List items are not trimmed, because spaces in arguments may be significant. */
     private static List<String> words(Argument argument) {
         Object command = argument.value();
         if (!(command instanceof Collection<?> many)) {
@@ -202,7 +201,7 @@ public record PodExecArgs(
         return new PodExecRun(host, this, members);
     }
 
-    /** The container of a pod that the command is for. */
+    /** Returns the name of the container in which the command runs. */
     String container(Pod pod) {
         return container.orElseGet(() -> declaredDefault(pod)
                 .orElse(pod.getSpec().getContainers().get(0))
@@ -219,7 +218,7 @@ public record PodExecArgs(
     }
 
     /**
-     * Whether the command is to run in this pod.
+     * Whether the command should run in this pod.
      *
      * @throws io.jenkins.plugins.greyrelease.step.RefusedException if {@code image} is ambiguous for the pod
      */

@@ -33,9 +33,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * {@code podExec}: some pods at a time. A command is never run twice in a pod, also not after a restart of Jenkins.
+ * Runs {@code podExec} in a limited number of pods at a time. A command never runs twice in a pod, even after a restart
+ * of Jenkins.
  *
- * <p>Threads: as {@link StepEnvironment} says; answers of clusters come on threads of their own.
+ * <p>See {@link StepEnvironment} for threading. Responses from clusters arrive on other threads.
  */
 final class PodExecRun extends AbstractTask {
     private static final String STARTED = "begun";
@@ -46,7 +47,7 @@ final class PodExecRun extends AbstractTask {
     private final Queue<PodAnswer> answers = new ConcurrentLinkedQueue<>();
     /** The clusters whose pods could not be listed. */
     private final Map<String, KubeException> missing = new ConcurrentSkipListMap<>();
-    /** Failures of commands that were started, or were to start, in a cluster that became unreachable. */
+    /** The number of commands that failed because their cluster became unreachable. */
     private final AtomicInteger disconnected = new AtomicInteger();
 
     /** The pods in which the command was started and has not ended, as {@code cluster/pod}. Guarded by this. */
@@ -54,7 +55,7 @@ final class PodExecRun extends AbstractTask {
 
     private volatile int total;
 
-    /** Whether the outcome is decided, so that no command starts any more. Guarded by this. */
+    /** Whether the outcome is decided, so that no further command starts. Guarded by this. */
     private boolean isOver;
 
     private record Target(Cluster cluster, Pod pod) {
@@ -159,8 +160,8 @@ final class PodExecRun extends AbstractTask {
     }
 
     /**
-     * Says in the history of each cluster who is about to run a command. Arguments may be secret, so they are not in
-     * it.
+     * Records in each cluster's history who is about to run a command. The arguments are omitted, because they may be
+     * secret.
      */
     private CompletableFuture<Void> record() {
         total = waiting.size();
@@ -181,7 +182,7 @@ final class PodExecRun extends AbstractTask {
                 .thenApply(all -> null);
     }
 
-    /** One pod after the other, until none waits. */
+    /** Runs the command in one pod at a time until the queue is empty. */
     private CompletableFuture<Void> work() {
         Target next = next();
         if (next == null) {
@@ -214,12 +215,15 @@ final class PodExecRun extends AbstractTask {
                 .thenCompose(answered -> work());
     }
 
-    /** Without the pod's name, so that equal problems are shown once. */
+    /** Describes a failure without the pod's name, so that equal failures are grouped. */
     private static String why(Throwable failure) {
         return Causes.of(failure) instanceof KubeException kube ? kube.answer() : Causes.words(failure);
     }
 
-    /** Logs the answers so far, and ends the task with the outcome for their result. Only the first call counts. */
+    /**
+     * Logs the results so far, and ends the task with the outcome computed from them. Only the first call has an
+     * effect.
+     */
     private void end(Function<Map<String, Object>, StepOutcome> verdict) {
         synchronized (this) {
             if (isOver) {

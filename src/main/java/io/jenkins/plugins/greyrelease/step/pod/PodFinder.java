@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Something that finds pods by their labels.
+ * A label selector of an object that selects pods.
  *
- * @param named such as {@code Service cart}
+ * @param named the object's kind and name, such as {@code Service cart}
  */
 record PodFinder(Role role, String named, LabelSelector selector) {
 
-    /** What it does with the pods that it finds. */
+    /** The effect on the selected pods. */
     enum Role {
-        /** A controller: it takes up every pod that it finds and that has no owner, and may delete it. */
+        /** A controller, which adopts every matching pod without an owner and may delete it. */
         OWNS,
-        /** Counts the pod to the app: a Service, a disruption budget, or the selector by which autoscalers count. */
+        /** Counts the pod as part of the app: a Service, a disruption budget, or the selector that autoscalers use. */
         COUNTS,
         /** A NetworkPolicy that limits the traffic of the pod. */
         LIMITS,
@@ -26,7 +26,7 @@ record PodFinder(Role role, String named, LabelSelector selector) {
         ADMITS
     }
 
-    /** Whether the pod must leave it. */
+    /** Whether an isolated pod must stop matching this selector. */
     boolean isLeft() {
         return role == Role.OWNS || role == Role.COUNTS;
     }
@@ -35,7 +35,7 @@ record PodFinder(Role role, String named, LabelSelector selector) {
         return Selector.matches(selector, labels);
     }
 
-    /** The labels that it demands: without one of them it does not find the pod. */
+    /** Returns the label keys that the selector requires. Removing any of them makes it stop matching. */
     List<String> demands() {
         List<String> keys = new ArrayList<>();
         if (selector.getMatchLabels() != null) {

@@ -21,7 +21,7 @@ record PodImageFilter(String wanted, String app) {
      * A name with a tag may match any container. A tag alone means the app's version, so it never matches a sidecar.
      *
      * @param target the container in which the command runs
-     * @throws RefusedException if the tag matches a container that may or may not be the app
+     * @throws RefusedException if the tag matches a container that cannot be identified as the app or a sidecar
      */
     boolean matches(Pod pod, String target) {
         List<Container> containers = pod.getSpec().getContainers();

@@ -27,9 +27,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * Isolates one pod, unless it is needed. See {@link IsolationClaim} for concurrent isolations.
+ * Isolates one pod, unless the app needs it. See {@link IsolationClaim} for concurrent isolations.
  *
- * <p>Threads: one call is in progress at a time.
+ * <p>Only one API call is in progress at a time.
  */
 final class PodIsolation {
     private static final int MAX_ATTEMPTS = 20;
@@ -71,8 +71,8 @@ final class PodIsolation {
     }
 
     /**
-     * The pod's deadline counts from its start, by the cluster's clock. If ours were used and were behind, the pod
-     * would end early or at once. A dry run returns the API server's time.
+     * Measures the offset of the cluster's clock, by which the pod's deadline is counted from its start. A local clock
+     * that is behind would make the pod end early or immediately. A dry run returns the API server's time.
      */
     private CompletableFuture<Void> readClock() {
         ConfigMap probe = new ConfigMapBuilder()
@@ -155,7 +155,7 @@ final class PodIsolation {
                 .thenCompose(done -> done.isPresent() ? CompletableFuture.completedFuture(done) : again());
     }
 
-    /** The isolation with the first pod name proceeds and the others pause, so that they do not undo each other. */
+    /** The isolation whose pod name sorts first proceeds and the others pause, so that they do not undo each other. */
     private CompletableFuture<?> compete(SortedSet<String> rivals) {
         if (name.compareTo(rivals.first()) < 0 || pauses.incrementAndGet() > PAUSES_FOR_RIVALS) {
             pauses.set(0);

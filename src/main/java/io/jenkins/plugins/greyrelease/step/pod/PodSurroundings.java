@@ -31,13 +31,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a cluster shows of an app's pods, and of all that finds them.
+ * A snapshot of an app's pods in one cluster, and of all objects that select pods in its namespace.
  *
- * @param pods those of the app that one of its ReplicaSets owns and that have not ended
+ * @param pods the app's pods that one of its ReplicaSets owns and that have not ended
  * @param wantedPods the sum of {@code spec.replicas} of those ReplicaSets
  * @param namespacePods all pods of the namespace that have not ended and are not isolated
- * @param isolated pods of the app that are isolated already
- * @param finders everything in the namespace that finds pods by their labels
+ * @param isolated the app's pods that are already isolated
+ * @param finders all pod selectors in the namespace
  */
 record PodSurroundings(
         Cluster cluster,
@@ -57,14 +57,14 @@ record PodSurroundings(
         finders = List.copyOf(finders);
     }
 
-    /** Reads them; fails as calls to the cluster do. */
+    /** Reads the snapshot. Fails in the same way as the calls to the cluster. */
     static CompletableFuture<PodSurroundings> read(Cluster cluster, String namespace, String name) {
         return cluster.get(Kind.DEPLOYMENT, namespace, name).thenCompose(app -> around(cluster, app));
     }
 
     private static CompletableFuture<PodSurroundings> around(Cluster cluster, Deployment app) {
         String namespace = app.getMetadata().getNamespace();
-        // One list, so that a pod that is being isolated is seen either as claimed or as isolated.
+        // Use a single list, so that a pod that is being isolated is seen either as claimed or as isolated.
         var pods = list(cluster, Kind.POD, namespace, Selector.EVERYTHING);
         var sets = list(cluster, Kind.REPLICA_SET, namespace, Selector.EVERYTHING);
         var stateful = list(cluster, Kind.STATEFUL_SET, namespace, Selector.EVERYTHING);
@@ -102,7 +102,7 @@ record PodSurroundings(
         Map<String, Integer> ownSets = sets.stream()
                 .filter(set -> belongsTo(app, set))
                 .collect(Collectors.toMap(set -> set.getMetadata().getUid(), Workloads::replicas));
-        // A pod whose labels a user has restored serves again, although it still has our mark.
+        // A pod whose labels a user has restored serves traffic again, although it is still marked as isolated.
         Predicate<Pod> selected = pod ->
                 Selector.matches(app.getSpec().getSelector(), pod.getMetadata().getLabels());
         List<Pod> active = all.stream()
@@ -135,7 +135,10 @@ record PodSurroundings(
                                 .startsWith(app.getMetadata().getName() + "-" + release + "-");
     }
 
-    /** The pods of an app that a ReplicaSet owns and that have not ended, old and new ones of a release among them. */
+    /**
+     * Lists the app's pods that a ReplicaSet owns and that have not ended. During a release, this includes both
+     * versions.
+     */
     static CompletableFuture<List<Pod>> pods(Cluster cluster, Deployment app) {
         return list(
                         cluster,
@@ -159,7 +162,7 @@ record PodSurroundings(
         return new PodFinder(role, object.getKind() + " " + object.getMetadata().getName(), selector);
     }
 
-    /** A Service without a selector finds no pods. */
+    /** A Service without a selector selects no pods. */
     private static Optional<PodFinder> service(Service service) {
         return Optional.ofNullable(service.getSpec().getSelector())
                 .filter(selector -> !selector.isEmpty())
@@ -171,7 +174,10 @@ record PodSurroundings(
                 .map(selector -> finder(Role.COUNTS, budget, selector));
     }
 
-    /** The pods that a policy is for, and those of the namespace that it lets through to them or from them. */
+    /**
+     * Returns the selectors of a policy: one for the pods that it applies to, and one for each ingress or egress peer
+     * in the same namespace.
+     */
     private static Stream<PodFinder> policy(NetworkPolicy policy) {
         LabelSelector own = policy.getSpec().getPodSelector();
         Stream<NetworkPolicyPeer> peers = Stream.concat(

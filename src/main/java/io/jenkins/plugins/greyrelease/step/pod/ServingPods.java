@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 /**
  * A group of ready pods that must not shrink too far, such as the pods behind a Service.
  *
- * @param others the ready pods of the group, without the pod that is to be isolated
- * @param spare how many of the others may be isolated as well; negative if even the one pod must stay
- * @param problem why the pod must stay, for the user
+ * @param others the ready pods of the group, excluding the pod to isolate
+ * @param spare how many of the others may be isolated as well; negative if even the chosen pod must stay
+ * @param problem a message that explains why the pod must stay
  */
 record ServingPods(List<Pod> others, int spare, String problem) {
     ServingPods {
@@ -28,7 +28,7 @@ record ServingPods(List<Pod> others, int spare, String problem) {
     /**
      * Finds all groups that a ready pod belongs to.
      *
-     * @param waitingRelease the id of the release whose check isolates the pod; empty if there is none
+     * @param waitingRelease the ID of the release whose check isolates the pod, or empty if there is none
      */
     static List<ServingPods> of(PodSurroundings where, Pod pod, String waitingRelease) {
         String app = where.app().getMetadata().getName();

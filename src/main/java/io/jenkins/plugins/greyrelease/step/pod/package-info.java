@@ -1,2 +1,2 @@
-/** {@code isolatePod} and {@code podExec}: single pods of an app. */
+/** The {@code isolatePod} and {@code podExec} steps, which act on individual pods of an app. */
 package io.jenkins.plugins.greyrelease.step.pod;

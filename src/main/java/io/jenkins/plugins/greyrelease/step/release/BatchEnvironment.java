@@ -11,7 +11,9 @@ import java.util.stream.Collectors;
 final class BatchEnvironment {
     private BatchEnvironment() {}
 
-    /** The {@code GREY_*} variables; where a batch covers several clusters, lists are separated by blanks. */
+    /**
+     * Returns the {@code GREY_*} variables. If a batch covers several clusters, their values are separated by spaces.
+     */
     static Map<String, String> of(ReleaseSpec spec, BatchReport batch) {
         Map<String, String> environment = new LinkedHashMap<>();
         environment.put("GREY_APP", spec.app());
@@ -30,7 +32,7 @@ final class BatchEnvironment {
         return environment;
     }
 
-    /** {@code batch 2/3 gd9-a}. */
+    /** Returns a label such as {@code batch 2/3 gd9-a}. */
     static String label(BatchReport batch) {
         return "batch " + batch.batch() + "/" + batch.batches() + " " + each(batch, BatchReport.Place::cluster);
     }

@@ -27,25 +27,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The arguments of {@code canaryBatch}, checked as far as that is possible without a cluster.
+ * The arguments of {@code canaryBatch}, validated as far as possible without a cluster.
  *
- * @param app name of the Deployment
- * @param image the new image; either this or {@code manifest}, or neither with {@code config} or {@code patch}
- * @param manifest path of a file with the Deployment's YAML
+ * @param app the name of the Deployment
+ * @param image the new image; excludes {@code manifest}, and both are optional with {@code config} or {@code patch}
+ * @param manifest the path of a file with the Deployment's YAML
  * @param config the new configuration
- * @param patch what else changes in the pod template
- * @param namespace where it lives in every cluster
- * @param container whose image changes; empty: the only one, or the one with the same repository
- * @param clusters names or {@code label:value}; empty: all that run the app
- * @param batches sizes and order of the batches
- * @param limits how many pods may be extra or missing
- * @param timing how long the release waits
- * @param failures what a failure or an abort leads to
- * @param failOnUnstable whether a check that makes the build's result worse fails
- * @param traffic which requests go to the new version
- * @param gitopsHandled whether the pipeline writes the new version back itself
- * @param supersede whether another release that is under way is rolled back first
- * @param without clusters to leave out
+ * @param patch other changes to the pod template
+ * @param namespace the app's namespace in every cluster
+ * @param container the container whose image changes; if empty, the only container or the one with the same repository
+ * @param clusters names or {@code label:value}; if empty, all clusters that run the app
+ * @param batches the sizes and order of the batches
+ * @param limits the limits for surge and unavailable pods
+ * @param timing the waiting times of the release
+ * @param failures the actions after a failure or an abort
+ * @param failOnUnstable whether a check fails if it makes the build result worse
+ * @param traffic selects the requests that go to the new version
+ * @param gitopsHandled whether the pipeline itself writes the new version back to the GitOps source
+ * @param supersede whether another release in progress is rolled back first
+ * @param without the clusters to exclude
  */
 public record CanaryBatchArgs(
         String app,
@@ -170,7 +170,7 @@ public record CanaryBatchArgs(
             .first(IMAGE, NAMESPACE, CLUSTERS, ON_FAILURE)
             .block(StepSpec.Block.REQUIRED);
 
-    /** A release in one batch, which gets all requests when its check has passed. */
+    /** A release in one batch, which receives all traffic once its check has passed. */
     public static final StepSpec BLUE_GREEN = StepSpec.of("blueGreen", "release an app all at once, after a check")
             .help("Brings all pods of the new version up beside the old ones. The block is the check; only testers"
                     + " reach the new version until it has passed. Then all requests go to the new version at once.")
@@ -199,7 +199,7 @@ public record CanaryBatchArgs(
             .first(IMAGE, NAMESPACE, CLUSTERS)
             .block(StepSpec.Block.REQUIRED);
 
-    /** The problem with {@code maxParallel} for other values of {@code spread}. */
+    /** The error for {@code maxParallel} with a {@code spread} other than {@code sequence}. */
     static final String ONLY_IN_SEQUENCE = "is only for spread: 'sequence'; a wave goes to all its clusters at once";
 
     private enum Gitops {
@@ -213,10 +213,10 @@ public record CanaryBatchArgs(
     }
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments.
      *
-     * @param given by parameter name; texts, whole numbers, booleans and lists of them
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @param given strings, integers, booleans and lists of them, by parameter name
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static CanaryBatchArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
@@ -224,10 +224,10 @@ public record CanaryBatchArgs(
     }
 
     /**
-     * Reads the arguments of {@code blueGreen}: a release in one batch, which gets its requests when its check has
+     * Parses the arguments of {@code blueGreen}, a release in one batch that receives traffic once its check has
      * passed.
      *
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static CanaryBatchArgs blueGreen(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(BLUE_GREEN, given);
@@ -305,7 +305,7 @@ public record CanaryBatchArgs(
         }
     }
 
-    /** What is new: an image, a manifest, a configuration or a patch. */
+    /** Validates the arguments that define the new version: image, manifest, configuration and patch. */
     private void checkVersion(ArgumentReader reader) {
         if (reader.has(IMAGE) && reader.has(MANIFEST)) {
             reader.problem("image, manifest: both are given; give the one that says what is new");
@@ -352,10 +352,10 @@ public record CanaryBatchArgs(
     }
 
     /**
-     * The release that these arguments ask for.
+     * Builds the release spec for these arguments.
      *
-     * @param names of the clusters that {@link #clusters} selected, in order, at least one
-     * @param change from {@link #image}, {@link #config}, {@link #patch} or the content of {@link #manifest}
+     * @param names the clusters that {@link #clusters} selected, in order; at least one
+     * @param change built from {@link #image}, {@link #config}, {@link #patch} or the content of {@link #manifest}
      */
     public ReleaseSpec spec(List<String> names, ReleaseSpec.Change change) {
         return new ReleaseSpec(

@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The argument {@code config}.
+ * The {@code config} argument.
  *
- * @param from folder or file of the workspace
- * @param place where the pods read it
- * @param include files of the directory that are released although they look like local files, such as {@code .env}
+ * @param from a directory or file in the workspace
+ * @param place where the pods read the configuration
+ * @param include files in the directory that are released although they look like local files, such as {@code .env}
  */
 public record ConfigArgument(String from, Place place, List<String> include) {
     static final Parameter<Object> PARAMETER = Parameter.any("config", "Configuration folder")
@@ -32,7 +32,7 @@ public record ConfigArgument(String from, Place place, List<String> include) {
     private static final String ALLOWED = "must be a folder or a file, such as 'conf/', or a map with from and one of"
             + " mountPath and replaces, such as [from: 'conf/', mountPath: '/etc/shop']; in a form or a command:"
             + " from=conf/; mountPath=/etc/shop. The key include names files such as .env, which are otherwise left out";
-    /** Without {@code :}, which Kubernetes refuses, and without steps up. */
+    /** An absolute path without {@code :}, which Kubernetes rejects, and without {@code .} or {@code ..} segments. */
     private static final Pattern PATH = Pattern.compile("(/(?!\\.\\.?(/|$))[^/:]+)+");
 
     public ConfigArgument {
@@ -45,9 +45,9 @@ public record ConfigArgument(String from, Place place, List<String> include) {
     }
 
     /**
-     * Empty if it was not given or is wrong.
+     * Parses the argument. Returns empty if it is absent or invalid.
      *
-     * @param container that the release names, if any
+     * @param container the container that the release names, if any
      */
     static Optional<ConfigArgument> read(ArgumentReader reader, Optional<String> container) {
         if (!reader.has(PARAMETER)) {
@@ -89,7 +89,7 @@ public record ConfigArgument(String from, Place place, List<String> include) {
         return Optional.empty();
     }
 
-    /** The text of a form: {@code conf/}, or {@code from=conf/; mountPath=/etc/shop}. */
+    /** Parses the form notation: {@code conf/}, or {@code from=conf/; mountPath=/etc/shop}. */
     private static void fields(String text, Map<String, String> given) {
         if (KEYS.stream().noneMatch(key -> text.startsWith(key + "="))) {
             given.put("from", text);

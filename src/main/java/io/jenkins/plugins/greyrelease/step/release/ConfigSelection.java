@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 final class ConfigSelection {
     private static final Pattern LOCAL_FILE = Pattern.compile(
             "\\.env(\\..+|rc)?|\\.DS_Store|\\._.+|Thumbs\\.db|desktop\\.ini|\\..+\\.sw[op]", Pattern.CASE_INSENSITIVE);
-    /** The step stores the excluded names under this key, for a restart of Jenkins. */
+    /** The key under which the step stores the excluded names, so that they survive a restart of Jenkins. */
     private static final String EXCLUDED = "excluded configuration files";
 
     private final StepEnvironment host;
@@ -71,7 +71,7 @@ final class ConfigSelection {
             return CompletableFuture.completedFuture(
                     local.stream().filter(names::contains).toList());
         }
-        // A release that was started with all files, as earlier versions did, has to end with them.
+        // Earlier plugin versions included all files. A release that was started that way must finish that way.
         if (host.hasBegunRelease()) {
             return CompletableFuture.completedFuture(List.of());
         }
@@ -81,7 +81,10 @@ final class ConfigSelection {
                         .toList());
     }
 
-    /** The files that the new manifest, or else the workload in one of the clusters, reads by name. */
+    /**
+     * Returns the files that are referenced by name in the new manifest or, without a manifest, in the workload of any
+     * cluster.
+     */
     private CompletableFuture<Set<String>> readByName() {
         if (withAllFiles.change().code().orElse(null) instanceof Change.Manifest manifest) {
             return CompletableFuture.completedFuture(readByName(Stream.of(manifest.workload())));
@@ -91,8 +94,7 @@ final class ConfigSelection {
                         .filter(member -> member.allows(withAllFiles.namespace()))
                         .map(member -> member.cluster()
                                 .get(WorkloadStrategies.DEFAULT.kind(), withAllFiles.namespace(), withAllFiles.app())
-                                // Preflight reads the Deployment again. It reports the error, or a file that is
-                                // missing.
+                                // Preflight reads the Deployment again and reports this error or any missing file.
                                 .handle((deployment, failure) -> Optional.ofNullable(deployment)))
                         .toList())
                 .thenApply(all -> readByName(all.stream().flatMap(Optional::stream)));

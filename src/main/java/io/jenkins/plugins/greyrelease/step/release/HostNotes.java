@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Keeps the notes of checks in memory, and with the release step where the host stores it across restarts. */
+/** Keeps the notes of checks in memory, and in the release step's state if the host persists that across restarts. */
 final class HostNotes implements CheckNotes {
     private static final String PREFIX = "check ";
 

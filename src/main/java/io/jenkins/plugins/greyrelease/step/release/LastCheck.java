@@ -7,8 +7,8 @@ import io.jenkins.plugins.greyrelease.step.StepEnvironment;
 import java.util.Optional;
 
 /**
- * Stores with the step which check was started last, and whether it failed. The labels in the clusters show neither a
- * check that runs, nor a failure while a cluster is unreachable.
+ * Stores in the step's state which check was started last, and whether it failed. The labels in the clusters do not
+ * show a running check, or a failure that happened while a cluster was unreachable.
  */
 record LastCheck(StepEnvironment host) {
     private static final String STARTED = "last check";

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The argument {@code patch}: a file of the workspace, the patch itself as a map or as text, or what
- * {@code capacityAdvice} makes of it.
+ * The {@code patch} argument: a workspace file, an inline patch as a map or string, or a patch computed by
+ * {@code capacityAdvice}.
  */
 public sealed interface PatchArgument {
     Parameter<Object> PARAMETER = Parameter.any("patch", "Patch of the pod template")
@@ -28,13 +28,13 @@ public sealed interface PatchArgument {
                     + " spec.template alone. A file, or the patch itself; not for secrets.");
 
     /**
-     * The patch. Fails with a message for the user if it cannot be read.
+     * Resolves the patch. Fails with a user-facing message if it cannot be read.
      *
-     * @param clusters of the release, as its arguments name them
+     * @param clusters the clusters in the release's arguments
      */
     CompletableFuture<TemplatePatch> read(StepEnvironment host, List<String> clusters);
 
-    /** It is in a file. */
+    /** A patch in a workspace file. */
     record File(String path) implements PatchArgument {
         @Override
         public CompletableFuture<TemplatePatch> read(StepEnvironment host, List<String> clusters) {
@@ -42,7 +42,7 @@ public sealed interface PatchArgument {
         }
     }
 
-    /** It was given. */
+    /** An inline patch. */
     record Given(TemplatePatch patch) implements PatchArgument {
         @Override
         public CompletableFuture<TemplatePatch> read(StepEnvironment host, List<String> clusters) {
@@ -50,7 +50,7 @@ public sealed interface PatchArgument {
         }
     }
 
-    /** It is what the app should request. */
+    /** A patch with the resource requests that {@code capacityAdvice} recommends. */
     record Advised(CapacityAdviceArgs args) implements PatchArgument {
         @Override
         public CompletableFuture<TemplatePatch> read(StepEnvironment host, List<String> clusters) {
@@ -58,7 +58,7 @@ public sealed interface PatchArgument {
         }
     }
 
-    /** Empty if it was not given or is wrong. */
+    /** Parses the argument. Returns empty if it is absent or invalid. */
     static Optional<PatchArgument> read(ArgumentReader reader) {
         if (!reader.has(PARAMETER)) {
             return Optional.empty();
@@ -81,9 +81,12 @@ public sealed interface PatchArgument {
         }
     }
 
-    /** A Jenkinsfile can write this map itself, and the folder's rules are checked only for the release's own app. */
+    /**
+     * Requires the advice to be for the released app. A Jenkinsfile can write this map itself, and the folder's rules
+     * are checked only for the release's own app.
+     */
     private static Optional<PatchArgument> advised(ArgumentReader reader, CapacityAdviceArgs advice) {
-        // Read as plain text, so that an invalid name is not reported twice
+        // Read as plain strings, so that an invalid name is not reported twice.
         if (advice.app().isPresent()
                 && advice.app().equals(reader.get(CommonParameters.APP.parsedBy(Argument::text)))
                 && reader.get(CommonParameters.NAMESPACE.parsedBy(Argument::text))

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Turns events of a release into notifications. Each has an id made of what happened and where, so that the next
- * process that drives the release sends it under the same id. If something may happen several times, the id also
- * contains the time. A pause, or a cluster that does not answer, is reported once until it is over; the next process
- * finds in {@link NotificationState} what was reported.
+ * Converts release events to notifications. Each ID is derived from the event and its cluster, so that a process that
+ * takes over the release sends the notification with the same ID. For events that can recur, the ID also contains the
+ * time. A pause or an unreachable cluster is reported once while it lasts; {@link NotificationState} preserves that
+ * across processes.
  *
- * <p>Threads: one at a time.
+ * <p>Not thread-safe.
  */
 final class ReleaseNotices {
     private final RunRef run;
@@ -41,9 +41,9 @@ final class ReleaseNotices {
     }
 
     /**
-     * The notification for an event; empty: none.
+     * Returns the notification for an event, if it has one.
      *
-     * @param release its id; empty before it has begun
+     * @param release the release ID, or empty before the release has started
      */
     Optional<Notice> of(String release, ReleaseEvent event) {
         return switch (event.kind()) {
@@ -69,7 +69,10 @@ final class ReleaseNotices {
         };
     }
 
-    /** The notification for the release's end; empty: this process only stopped driving it. */
+    /**
+     * Returns the notification for the end of the release, or empty if the release is still open and this process only
+     * gave up ownership.
+     */
     Optional<Notice> of(ReleaseResult result, Instant at) {
         if (result.outcome() == Outcome.OPEN) {
             return Optional.empty();
@@ -105,7 +108,7 @@ final class ReleaseNotices {
                 event.text()));
     }
 
-    /** The event without the table of waves after its first line, which is readable only in a log. */
+    /** Strips the table of waves after the event's first line, because it is readable only in a log. */
     private static ReleaseEvent withoutWaves(ReleaseEvent event) {
         return event.map(text -> text.lines().findFirst().orElse(""));
     }
@@ -116,7 +119,7 @@ final class ReleaseNotices {
         return told(release, event, kind, "/" + since);
     }
 
-    /** The notification that a state is over; without a cluster it is over in all of them. */
+    /** Creates the notification that a state has ended. An event without a cluster ends the state in all clusters. */
     private Optional<Notice> over(String release, ReleaseEvent event, Kind what, Kind kind) {
         memory.over(what.word() + "/" + event.cluster().orElse(""));
         return told(release, event, kind, "/" + event.at());

@@ -70,7 +70,7 @@ final class ReleaseOutcomes {
         return map;
     }
 
-    /** The value as a step returns it, such as {@code rolled-back}. */
+    /** Formats an enum constant as a step returns it, such as {@code rolled-back}. */
     static String word(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -20,13 +20,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The valid arguments of a step that releases something. With files and clusters it becomes a {@link ReleaseSpec}. */
+/**
+ * The validated arguments of a step that releases something. Reading the files and resolving the clusters turns it into
+ * a {@link ReleaseSpec}.
+ */
 public sealed interface ReleaseRequest {
 
     /**
-     * Reads the arguments of {@code canaryBatch}, {@code blueGreen} or {@code rollback}.
+     * Parses the arguments of {@code canaryBatch}, {@code blueGreen} or {@code rollback}.
      *
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     static ReleaseRequest of(StepSpec step, Map<String, Object> given) {
         if (step.name().equals(CanaryBatchArgs.SPEC.name())) {
@@ -42,44 +45,42 @@ public sealed interface ReleaseRequest {
         throw new IllegalArgumentException(step.name() + " releases nothing");
     }
 
-    /** Whether the step brings a new version, and no earlier one. */
+    /** Whether the step releases a new version instead of rolling back. */
     static boolean isNew(StepSpec step) {
         return List.of(CanaryBatchArgs.SPEC.name(), CanaryBatchArgs.BLUE_GREEN.name())
                 .contains(step.name());
     }
 
-    /** The app. */
     String app();
 
-    /** Its namespace. */
     String namespace();
 
-    /** Whether another release of the app that is under way is rolled back first. */
+    /** Whether another release of the app that is in progress is rolled back first. */
     boolean supersede();
 
-    /** Whether a check that makes the build's result worse fails. */
+    /** Whether a check fails if it makes the build result worse. */
     default boolean failOnUnstable() {
         return false;
     }
 
-    /** What to do about another release of the app that is under way. */
+    /** The action if another release of the app is in progress. */
     default IfBusy ifBusy() {
         return supersede() ? IfBusy.SUPERSEDE : IfBusy.REFUSE;
     }
 
     /**
-     * Reads manifest and configuration, where there are any, chooses the clusters, and looks up the digests of tags.
+     * Reads the manifest and configuration, if any, selects the clusters, and resolves tags to digests.
      *
-     * @return fails with a {@code RefusedException} or
-     *     {@link io.jenkins.plugins.greyrelease.plan.BadArgumentsException} that says all reasons
+     * @return a future that fails with a {@code RefusedException} or {@link
+     *     io.jenkins.plugins.greyrelease.plan.BadArgumentsException} listing all reasons
      */
     CompletableFuture<ReleaseSpec> spec(StepEnvironment host);
 
     /**
-     * The release itself, to be started.
+     * Prepares the release without starting it.
      *
      * @param hasBlock whether the step has a block to run after each batch
-     * @return fails as {@link #spec} does
+     * @return a future that fails in the same way as {@link #spec}
      */
     default CompletableFuture<ReleaseRun> run(StepEnvironment host, boolean hasBlock) {
         return spec(host).thenCombine(planned(host), (spec, saved) -> new ReleaseRun(host, spec, hasBlock, ifBusy())
@@ -87,15 +88,15 @@ public sealed interface ReleaseRequest {
                 .failingOnUnstable(failOnUnstable()));
     }
 
-    /** The plan that the release has to be the one of, if a file was named. */
+    /** Reads the saved plan that the release must match, if a file was given. */
     default CompletableFuture<Optional<SavedRelease>> planned(StepEnvironment host) {
         return CompletableFuture.completedFuture(Optional.empty());
     }
 
     /**
-     * {@code canaryBatch}, {@code blueGreen}.
+     * A {@code canaryBatch} or {@code blueGreen} request.
      *
-     * @param plan path of a file with the plan that this release has to be the one of
+     * @param plan the path of a saved plan that this release must match
      */
     record Canary(CanaryBatchArgs args, Optional<String> plan) implements ReleaseRequest {
         @Override
@@ -135,7 +136,7 @@ public sealed interface ReleaseRequest {
             return host.readFile(path).thenCompose(text -> manifest(host, path, text));
         }
 
-        /** @param code empty: the configuration or a patch is all that changes */
+        /** @param code empty if only the configuration or a patch changes */
         private CompletableFuture<ReleaseSpec> spec(StepEnvironment host, Optional<Change> code) {
             return config(host)
                     .thenApply(config -> config.<Change>map(files -> new Change.Configured(code, files))
@@ -177,8 +178,8 @@ public sealed interface ReleaseRequest {
         }
 
         /**
-         * An earlier version may have accepted a manifest that is refused today: if its release is under way, it goes
-         * on.
+         * An earlier plugin version may have accepted a manifest that this version rejects. If that release is in
+         * progress, it continues.
          */
         private CompletableFuture<ReleaseSpec> begun(
                 StepEnvironment host, String path, Deployment before, ManifestException refusal) {
@@ -193,7 +194,7 @@ public sealed interface ReleaseRequest {
         }
     }
 
-    /** {@code rollback}. */
+    /** A {@code rollback} request. */
     record Back(RollbackArgs args) implements ReleaseRequest {
 
         @Override
@@ -229,7 +230,7 @@ public sealed interface ReleaseRequest {
         }
     }
 
-    /** The clusters that are named, or all that run the app. */
+    /** Returns the requested clusters or, if none are requested, all clusters that run the app. */
     private static CompletableFuture<List<String>> chosen(
             Fleet fleet, List<String> wanted, String namespace, String app) {
         return ClusterChoice.running(fleet, wanted, namespace, app)

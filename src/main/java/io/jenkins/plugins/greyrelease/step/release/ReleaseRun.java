@@ -22,12 +22,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Carries out a release for a step: runs the step's block as the check of each batch, and writes events to the log.
+ * Runs a release for a step. It runs the step's block as the check of each batch, and writes events to the log.
  *
- * <p>Threads: as {@link StepEnvironment} says.
+ * <p>See {@link StepEnvironment} for threading.
  */
 public final class ReleaseRun implements ReleaseHooks {
-    /** Of a step without a block. */
+    /** The verdict for a step without a block. */
     public static final Verdict NOT_ASKED_FOR = new Verdict.Unchecked("none was asked for");
 
     /** The {@code outcome} of a rollback that had nothing to undo. */
@@ -41,7 +41,7 @@ public final class ReleaseRun implements ReleaseHooks {
     private final CheckNotes notes;
     private final LastCheck lastCheck;
     private final CheckMessages messages;
-    /** Events that came before {@code start} had returned the release. */
+    /** Events received before {@code start} had obtained the release. */
     private final List<ReleaseEvent> early = new ArrayList<>();
 
     private Optional<SavedRelease> planned = Optional.empty();
@@ -56,7 +56,7 @@ public final class ReleaseRun implements ReleaseHooks {
 
     /**
      * @param hasBlock whether the step has a block to run after each batch
-     * @param ifBusy what to do about another release of the app that is under way
+     * @param ifBusy the action if another release of the app is in progress
      */
     public ReleaseRun(StepEnvironment host, ReleaseSpec spec, boolean hasBlock, IfBusy ifBusy) {
         this.host = host;
@@ -87,7 +87,7 @@ public final class ReleaseRun implements ReleaseHooks {
         return this;
     }
 
-    /** Sets whether a check that makes the build's result worse fails; to be called before {@link #start}. */
+    /** Sets whether a check fails if it makes the build result worse. Call before {@link #start}. */
     ReleaseRun failingOnUnstable(boolean fails) {
         failsOnUnstable = fails;
         return this;
@@ -98,7 +98,7 @@ public final class ReleaseRun implements ReleaseHooks {
         return failsOnUnstable;
     }
 
-    /** Refuses the release unless it is the one that was planned; to be called before {@link #start}. */
+    /** Rejects the release unless it matches the saved plan. Call before {@link #start}. */
     public ReleaseRun asPlanned(Optional<SavedRelease> saved) {
         planned = saved;
         return this;
@@ -122,7 +122,7 @@ public final class ReleaseRun implements ReleaseHooks {
         return found;
     }
 
-    /** Starts the release. Call it once. The future never fails: problems are outcomes. */
+    /** Starts the release. Call it once. The future never fails, because failures are returned as outcomes. */
     public CompletableFuture<StepOutcome> start() {
         if (unchanged.isPresent()) {
             // The host reports the message of any other outcome as the step's error.
@@ -151,9 +151,9 @@ public final class ReleaseRun implements ReleaseHooks {
     }
 
     /**
-     * Stops the release as {@code onAbort} says. The outcome comes when the release has ended or is paused.
+     * Stops the release according to {@code onAbort}. The outcome completes when the release has ended or is paused.
      *
-     * @param by who or what stops it, in words
+     * @param by the user or event that stops the release, for messages
      */
     public void abort(String by) {
         if (unchanged.isPresent()) {
@@ -187,14 +187,13 @@ public final class ReleaseRun implements ReleaseHooks {
         return notes;
     }
 
-    /** What is released. */
     public ReleaseSpec spec() {
         return spec;
     }
 
     /**
-     * The release itself, for an operator's commands; null before {@link #start}, and if the outcome is {@link
-     * #unchanged()}.
+     * Returns the release, for operator commands. Null before {@link #start}, and if the outcome is
+     * {@link #unchanged()}.
      */
     public Release release() {
         return release;
@@ -235,7 +234,7 @@ public final class ReleaseRun implements ReleaseHooks {
     public void event(ReleaseEvent event) {
         ReleaseEvent logged = messages.restored(event);
         if (event.kind() != ReleaseEvent.Kind.APPROVAL) {
-            // the approval has logged this itself
+            // The approval step has already logged its own events.
             host.log(logged);
         }
         if (event.kind() == ReleaseEvent.Kind.RESUMED && event.cluster().isEmpty()) {

@@ -38,8 +38,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Prepares a rollback that undoes particular releases: the one in {@code release}, or those of a failing run. Only
- * reads the clusters; {@link UndoPlan} decides.
+ * Prepares a rollback that undoes specific releases: the one given in {@code release}, or those of a failing run. This
+ * class only reads the clusters; {@link UndoPlan} makes the decision.
  */
 final class ReleaseUndo {
     /** The name under which the host stores the decision. */
@@ -62,7 +62,9 @@ final class ReleaseUndo {
         this.own = started.stream().filter(each -> ids.contains(each.id())).toList();
     }
 
-    /** The decision, stored so that the same rollback continues after a restart, when the clusters look different. */
+    /**
+     * The decision, stored so that the same rollback continues after a restart even though the clusters have changed.
+     */
     record Decision(List<String> clusters, List<String> without, RollbackTarget version) {
 
         ReleaseSpec spec(RollbackArgs args) {
@@ -88,7 +90,7 @@ final class ReleaseUndo {
     /** One cluster's response; both are empty if the cluster does not have the app. */
     private record Reading(String cluster, Optional<ClusterHistory> history, Optional<KubeException> failure) {}
 
-    /** Fails with a {@link RefusedException} if the releases may be in place but cannot be undone. */
+    /** Fails with a {@link RefusedException} if the releases may still be deployed but cannot be undone. */
     CompletableFuture<ReleaseRun> run() {
         Optional<ReleaseSpec> kept =
                 host.kept(KEPT).map(json -> Decision.read(json).spec(args));
@@ -104,8 +106,8 @@ final class ReleaseUndo {
     }
 
     /**
-     * The stored rollback, if it changed a cluster before its process could note that it had started: it holds a lock,
-     * or is still rolling back the release that it interrupted.
+     * Returns the stored rollback if it changed a cluster before its process could record that it had started. In that
+     * case it either holds a lock or is still rolling back the release that it interrupted.
      */
     private Optional<ReleaseRun> resumed(ReleaseSpec spec, List<Reading> readings) {
         List<HasMetadata> locked = histories(readings).stream()
@@ -146,14 +148,14 @@ final class ReleaseUndo {
                 .forEach(each -> host.log("[" + each.cluster() + "] undoing release " + each.release() + ": back to "
                         + String.join(", ", PodImages.of(each.before().template()))));
         Decision decision = decision(asked, plan, unread);
-        // Only the release to undo is ever superseded: another one is not this step's to roll back.
+        // Supersede only the release to undo. This step must not roll back any other release.
         ReleaseRun run = new ReleaseRun(
                         host, decision.spec(args), false, plan.interrupts() ? IfBusy.SUPERSEDE : IfBusy.REFUSE)
                 .undoing(plan.clusters());
         return host.keep(KEPT, decision.write()).thenApply(stored -> run);
     }
 
-    /** A cluster of the release that cannot be read is left out, as in any rollback, and is reported. */
+    /** An unreadable cluster of the release is excluded and reported, as in any rollback. */
     private Decision decision(ReleaseSpec asked, UndoPlan plan, List<Reading> unread) {
         Set<String> ofRelease = new HashSet<>();
         own.forEach(each -> ofRelease.addAll(each.clusters()));

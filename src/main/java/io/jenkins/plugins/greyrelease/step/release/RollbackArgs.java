@@ -28,15 +28,15 @@ import java.util.regex.Pattern;
 /**
  * The arguments of {@code rollback}.
  *
- * @param app name of the Deployment
- * @param namespace where it lives in every cluster
- * @param clusters names or {@code label:value}, in order; empty: all that run the app, the last one first
- * @param to revision number or image; empty: the version before this one
- * @param release id of the release to undo; an empty string if the argument was given without a value, which means
+ * @param app the name of the Deployment
+ * @param namespace the app's namespace in every cluster
+ * @param clusters names or {@code label:value}, in order; if empty, all clusters that run the app, in reverse order
+ * @param to a revision number or an image, or empty for the previous version
+ * @param release the ID of the release to undo; an empty string if the argument was given without a value, which means
  *     that there is no release to undo
- * @param batches sizes and order of the batches; one batch of all pods if no sizes are given
- * @param supersede whether another release that is under way is rolled back first
- * @param without clusters to leave out
+ * @param batches the sizes and order of the batches; one batch of all pods if no sizes are given
+ * @param supersede whether another release in progress is rolled back first
+ * @param without the clusters to exclude
  */
 public record RollbackArgs(
         String app,
@@ -84,10 +84,9 @@ public record RollbackArgs(
     }
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @param given by parameter name
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static RollbackArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);
@@ -115,10 +114,10 @@ public record RollbackArgs(
     }
 
     /**
-     * The release that these arguments ask for. If no clusters are named, the last one rolls back first, as after a
-     * failed check.
+     * Builds the release spec for these arguments. If no clusters are named, they roll back in reverse order, as after
+     * a failed check.
      *
-     * @param names of the clusters that {@link #clusters} selected, in order, at least one
+     * @param names the clusters that {@link #clusters} selected, in order; at least one
      */
     public ReleaseSpec spec(List<String> names) {
         List<String> order = new ArrayList<>(names);

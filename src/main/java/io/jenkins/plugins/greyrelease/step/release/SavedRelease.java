@@ -19,22 +19,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A release that was planned against the clusters, to be carried out later as it was reviewed: the plan, with what was
- * asked for and what ran then.
+ * A release that was planned against live clusters, saved so that it can later run exactly as reviewed.
  *
- * @param step which releases
- * @param arguments of the step
+ * @param step the name of the release step
+ * @param arguments the step's arguments
  * @param plan the batches
- * @param running what ran in each cluster when it was planned
+ * @param running the version in each cluster at planning time
  */
 public record SavedRelease(String step, Map<String, Object> arguments, Plan plan, Map<String, RunningVersion> running) {
     private static final String KEY = PlanJson.RELEASE;
 
     /**
-     * What to keep of a forecast that has a plan.
+     * Creates a saved release from a forecast that has a plan.
      *
-     * @param given arguments of the step, as they were given
-     * @param wanted what they mean now: clusters and image are kept by that
+     * @param given the step's original arguments
+     * @param wanted the resolved release, whose clusters and image replace those in the arguments
      */
     public static SavedRelease of(
             String step, Map<String, Object> given, ReleaseSpec wanted, ReleaseForecast forecast) {
@@ -46,7 +45,7 @@ public record SavedRelease(String step, Map<String, Object> arguments, Plan plan
         return new SavedRelease(step, arguments, forecast.plan().orElseThrow(), forecast.running());
     }
 
-    /** The release that was asked for. */
+    /** Parses the saved arguments into a request. */
     public ReleaseRequest request() {
         StepSpec spec = List.of(CanaryBatchArgs.SPEC, CanaryBatchArgs.BLUE_GREEN, RollbackArgs.SPEC).stream()
                 .filter(each -> each.name().equals(step))
@@ -55,7 +54,9 @@ public record SavedRelease(String step, Map<String, Object> arguments, Plan plan
         return ReleaseRequest.of(spec, arguments);
     }
 
-    /** As JSON: a plan that {@code grey plan --read} shows, with the rest beside it. */
+    /**
+     * Serializes this as the plan JSON that {@code grey plan --read} shows, with the release data as an additional key.
+     */
     public String write() {
         try {
             ObjectNode node = (ObjectNode) Json.readTree(PlanJson.write(plan));
@@ -74,10 +75,10 @@ public record SavedRelease(String step, Map<String, Object> arguments, Plan plan
     }
 
     /**
-     * Reads what {@link #write} wrote.
+     * Parses the output of {@link #write}.
      *
-     * @param file its name, for messages
-     * @throws BadArgumentsException if it is something else, or its plan was changed
+     * @param file the file's name, for messages
+     * @throws BadArgumentsException if the text is not a saved release, or its plan was modified
      */
     public static SavedRelease read(String file, String text) {
         Plan plan = PlanJson.read(file, text);
@@ -109,10 +110,10 @@ public record SavedRelease(String step, Map<String, Object> arguments, Plan plan
     }
 
     /**
-     * What is otherwise by now; none if the release would be the one that was planned.
+     * Lists the changes since planning. The list is empty if the release would run as planned.
      *
-     * @param fresh the plan as it would be now
-     * @param now what the clusters run now
+     * @param fresh the plan as computed now
+     * @param now the version that each cluster currently runs
      */
     public List<String> differences(Plan fresh, Map<String, RunningVersion> now) {
         List<String> found = new ArrayList<>();

@@ -28,7 +28,7 @@ final class SpreadCheck {
     private final StepEnvironment host;
     private final String label;
 
-    /** What one cluster shows. */
+    /** The result of checking one cluster. */
     private record Finding(boolean releasing, Optional<String> problem) {
         static final Finding NONE = new Finding(false, Optional.empty());
     }

@@ -16,7 +16,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads the argument {@code traffic}. */
+/** Parses the {@code traffic} argument. */
 final class TrafficArgument {
     static final Parameter<Object> PARAMETER = Parameter.any("traffic", "Traffic")
             .ifAbsent("left alone")
@@ -42,7 +42,7 @@ final class TrafficArgument {
         this.reader = reader;
     }
 
-    /** The policy; the default one if the argument was not given or is wrong. */
+    /** Returns the traffic policy, or the default policy if the argument is absent or invalid. */
     static TrafficPolicy read(ArgumentReader reader) {
         if (!reader.has(PARAMETER)) {
             return TrafficPolicy.DEFAULT;
@@ -56,7 +56,7 @@ final class TrafficArgument {
         return argument.wrong ? TrafficPolicy.DEFAULT : policy;
     }
 
-    /** Checks the policy against the arguments beside it. */
+    /** Checks the policy against the step's other arguments. */
     static void checkTogether(ArgumentReader reader, TrafficPolicy policy, int batches, Capacity capacity) {
         for (List<Integer> shares : List.of(policy.weights(), policy.usersShare())) {
             if (!shares.isEmpty() && shares.size() != batches) {
@@ -72,7 +72,7 @@ final class TrafficArgument {
         }
     }
 
-    /** The text of a form: {@code weights=5 20 100; match=header X-Canary: yes}. */
+    /** Parses the form notation, such as {@code weights=5 20 100; match=header X-Canary: yes}. */
     private static Map<String, Object> fields(String text) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (String part : text.split(";")) {
@@ -90,7 +90,9 @@ final class TrafficArgument {
         return fields;
     }
 
-    /** {@code cookie uid 1 10 50}, or the same with {@code hexadecimal} or {@code text} at its end. */
+    /**
+     * Parses a value such as {@code cookie uid 1 10 50}, optionally followed by {@code hexadecimal} or {@code text}.
+     */
     private static Object users(String text) {
         List<String> words = List.of(text.split("[ ,]+"));
         if (words.size() < 2) {
@@ -155,7 +157,9 @@ final class TrafficArgument {
         return tenths.orElse(0);
     }
 
-    /** Tenths of a percent; empty if the text is no percentage from 0 to 100 with at most one decimal. */
+    /**
+     * Parses a percentage into tenths of a percent. Returns empty unless it is from 0 to 100 with at most one decimal.
+     */
     static OptionalInt tenths(String text) {
         try {
             BigDecimal percent = new BigDecimal(text.strip().replaceFirst(" ?%$", ""));
@@ -163,7 +167,7 @@ final class TrafficArgument {
                     ? OptionalInt.of(percent.movePointRight(1).intValueExact())
                     : OptionalInt.empty();
         } catch (ArithmeticException | NumberFormatException e) {
-            // the caller says what is allowed
+            // The caller reports the allowed values.
             return OptionalInt.empty();
         }
     }

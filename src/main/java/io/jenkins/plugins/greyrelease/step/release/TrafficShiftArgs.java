@@ -17,7 +17,7 @@ import java.util.OptionalInt;
 /**
  * The arguments of {@code trafficShift}.
  *
- * @param share tenths of a percent
+ * @param share the new version's share of requests, in tenths of a percent
  * @param allowDecrease see {@link TrafficShift}
  */
 public record TrafficShiftArgs(int share, boolean allowDecrease) implements ClusterlessTask {
@@ -36,9 +36,9 @@ public record TrafficShiftArgs(int share, boolean allowDecrease) implements Clus
             .sole(WEIGHT);
 
     /**
-     * Reads what a Jenkinsfile gave.
+     * Parses the step's arguments, given by parameter name.
      *
-     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException with everything that is wrong
+     * @throws io.jenkins.plugins.greyrelease.plan.BadArgumentsException listing all problems
      */
     public static TrafficShiftArgs from(Map<String, Object> given) {
         ArgumentReader reader = new ArgumentReader(SPEC, given);

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code trafficShift}: asks the enclosing release for a share, and waits until the gateways have applied it. */
+/**
+ * Runs {@code trafficShift}: requests a new traffic share from the enclosing release, and waits until the gateways have
+ * applied it.
+ */
 final class TrafficShiftRun extends AbstractTask {
     private final TrafficShiftArgs args;
 
@@ -33,7 +36,8 @@ final class TrafficShiftRun extends AbstractTask {
         Optional<BuildMark> mark = host.buildMark();
         TrafficShift shift = new TrafficShift(
                 batch.get().clusters().get(0), batch.get().batch(), args.share(), args.allowDecrease());
-        // Storing a text saves the pipeline. After a crash, it must not resume at an earlier step with another share.
+        // Storing a value persists the pipeline's state. Otherwise, after a crash, it could resume at an earlier step
+        // with a different share.
         host.keep("started", "true")
                 .thenCompose(saved -> host.awaitSurrounding())
                 .thenCompose(release -> shift(release, shift, mark))

@@ -6,7 +6,7 @@ import io.jenkins.plugins.greyrelease.release.ReleaseSpec;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Explains that a release which found nothing to do has compared tags, and that a tag may have been pushed again. */
+/** Warns when a release changed nothing because the tags matched, since a tag may have been pushed again. */
 final class UnchangedTags {
     /** Tags without a version number, and those that conventionally follow a branch. */
     private static final Pattern MUTABLE =
@@ -14,7 +14,7 @@ final class UnchangedTags {
 
     private UnchangedTags() {}
 
-    /** A log line for each image without a digest; none if the release had work to do. */
+    /** Returns a log line for each image without a digest, or an empty list if the release changed anything. */
     static List<String> warnings(ReleaseSpec spec, ReleaseResult result) {
         if (result.outcome() != ReleaseResult.Outcome.RELEASED
                 || !result.clusters().stream()

@@ -1,2 +1,2 @@
-/** {@code canaryBatch} and {@code rollback}. */
+/** The {@code canaryBatch}, {@code blueGreen}, {@code trafficShift} and {@code rollback} steps. */
 package io.jenkins.plugins.greyrelease.step.release;
