@@ -3,12 +3,13 @@ package io.jenkins.plugins.greyrelease.sonar;
 import java.util.Optional;
 
 /**
- * What a gate is asked for: one task of the server, or the newest analysis of a project's branch or pull request.
+ * Identifies the analysis whose quality gate is needed: either a background task, or the latest analysis of a project's
+ * branch or pull request.
  *
- * @param project its key; empty only if there is a task, which knows it
- * @param branch its name; empty: the main branch
- * @param pullRequest its key; empty: it is no pull request; never together with a branch
- * @param task id of the task that analyses; empty: whatever is queued for the project
+ * @param project the project key; may be empty only if a task is given
+ * @param branch the branch name, or empty for the main branch
+ * @param pullRequest the pull request key, if any; cannot be combined with a branch
+ * @param task the ID of the analysis task, or empty to wait for the project's queued tasks
  */
 public record Analysis(String project, Optional<String> branch, Optional<String> pullRequest, Optional<String> task) {
 
@@ -21,7 +22,7 @@ public record Analysis(String project, Optional<String> branch, Optional<String>
         }
     }
 
-    /** Such as {@code branch main of shop-cart}. */
+    /** Returns a description such as {@code branch main of shop-cart}. */
     public String words() {
         if (project.isEmpty()) {
             return "task " + task.orElseThrow();

@@ -10,22 +10,22 @@ import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
 /**
- * What a webhook of SonarQube says, as far as anybody here listens to it.
+ * The relevant fields of a SonarQube webhook payload.
  *
- * @param project key of the project
- * @param task id of the task that has ended; empty: something else has changed the gate
- * @param at when the gate changed, by the server's clock; with a task, the time of the analysis
+ * @param project the project key
+ * @param task the ID of the finished task, or empty if something other than an analysis changed the gate
+ * @param at when the gate changed, by the server's clock; for a task, the time of the analysis
  */
 record GateDelivery(String project, Optional<String> task, Instant at) {
-    /** As SonarQube writes them: {@code 2026-11-18T10:46:28+0100}. */
+    /** SonarQube's timestamp format, such as {@code 2026-11-18T10:46:28+0100}. */
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssXX");
 
-    /** Reads a body; empty if it is none of SonarQube's. */
+    /** Parses a request body. Returns empty if it is not a SonarQube payload. */
     static Optional<GateDelivery> read(byte[] body) {
         try {
             JsonNode json = Json.readTree(body);
             String project = json.path("project").path("key").asText("");
-            // The time of an analysis may be set to any day by who analyses (sonar.projectDate)
+            // The scanner can set the analysis time to any date (sonar.projectDate).
             String time = json.path("changedAt").asText(json.path("analysedAt").asText(""));
             return project.isEmpty()
                     ? Optional.empty()
@@ -38,7 +38,7 @@ record GateDelivery(String project, Optional<String> task, Instant at) {
         }
     }
 
-    /** Whether it may be news of this analysis. */
+    /** Whether this delivery may be about the given analysis. */
     boolean concerns(Analysis analysis) {
         return analysis.task().isPresent() && task.isPresent()
                 ? analysis.task().equals(task)

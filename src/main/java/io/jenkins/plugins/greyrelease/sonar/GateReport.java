@@ -3,10 +3,10 @@ package io.jenkins.plugins.greyrelease.sonar;
 import java.util.Optional;
 
 /**
- * A gate with what it is the gate of.
+ * A quality gate and the analysis that it belongs to.
  *
- * @param analysis as the server names it; its project is never empty
- * @param analysisId the server's id of what was analysed; empty: it did not say
- * @param dashboard address of the page for people
+ * @param analysis the analysis as the server identifies it; its project is never empty
+ * @param analysisId the server's ID of the analysis, or empty if the server did not return one
+ * @param dashboard the URL of the dashboard page
  */
 public record GateReport(QualityGate gate, Analysis analysis, Optional<String> analysisId, String dashboard) {}

@@ -17,16 +17,17 @@ import java.util.regex.Pattern;
 import org.sonarqube.ws.Ce;
 
 /**
- * Waits for one gate: asks, lets time go by, asks again; a webhook cuts the time short. No thread is held in between.
+ * Waits for one quality gate by polling with backoff. A webhook triggers an immediate poll. No thread is held between
+ * polls.
  *
- * <p>Threads: {@link #start} is called once, the others from any thread. What happens, happens one after the other on
- * the scheduler's threads.
+ * <p>Call {@link #start} once. The other methods may be called from any thread. The work runs serially on the
+ * scheduler's threads.
  */
 public final class GateWait {
     private static final Duration FIRST = Duration.ofSeconds(2);
     private static final Duration LONGEST = Duration.ofMinutes(1);
     private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})(\\..*)?");
-    /** The oldest server that answers as this client reads it: the last one with long-term support before 2025. */
+    /** The oldest supported server version, which is the last long-term support release before 2025. */
     private static final int MAJOR = 9;
 
     private static final int MINOR = 9;
@@ -44,7 +45,7 @@ public final class GateWait {
     private Timer next;
     private boolean asking;
     private boolean news;
-    /** The newest task of this branch or pull request that was seen in the queue; empty: none was. */
+    /** The newest queued task seen for this branch or pull request, or empty if none was seen. */
     private volatile String awaited = "";
 
     private volatile String main = "";
@@ -61,9 +62,10 @@ public final class GateWait {
     }
 
     /**
-     * Begins.
+     * Starts polling.
      *
-     * @return what the gate says; fails with {@link SonarException} or {@link HttpFailure}; cancelling it ends the wait
+     * @return the gate's result; fails with {@link SonarException} or {@link HttpFailure}; cancelling the future ends
+     *     the wait
      */
     public CompletableFuture<GateReport> start() {
         Timer end = sonar.scheduler().after(left, () -> serial.execute(this::tooLate));
@@ -77,7 +79,7 @@ public final class GateWait {
         return report;
     }
 
-    /** What is waited for, in words. */
+    /** Returns a human-readable status of the wait. */
     public String status() {
         return "waits for the quality gate of " + analysis.words() + ": " + seen;
     }
@@ -99,7 +101,7 @@ public final class GateWait {
         return null;
     }
 
-    /** SonarQube Cloud has said so for ever, whatever it is: its own scanner for .NET tells it by this. */
+    /** SonarQube Cloud always reports version 8.0. SonarSource's scanner for .NET detects it in the same way. */
     private static boolean isCloud(String version) {
         return version.startsWith("8.0.") && !version.equals(SERVER_8);
     }
@@ -165,7 +167,7 @@ public final class GateWait {
         }
     }
 
-    /** One look at the server; empty: it is not ready. */
+    /** Polls the server once. The result is empty if the gate is not ready. */
     private CompletableFuture<Optional<GateReport>> look() {
         return analysis.task().isPresent() ? lookAtTask(analysis.task().get()) : lookAtProject();
     }
@@ -229,9 +231,9 @@ public final class GateWait {
     }
 
     /**
-     * Whether the newest analysis is over and good; fails if it is not good, since the server then still gives the gate
-     * of the one before. It tells of one task that has ended, which may be another branch's: then the one that was seen
-     * in the queue is asked for.
+     * Returns whether the newest analysis has finished successfully. Fails if that analysis failed, because the server
+     * would still return the gate of the previous one. The server lists only the last finished task, which may belong
+     * to another branch. In that case, the task previously seen in the queue is fetched by ID.
      */
     private CompletableFuture<Boolean> newest(ProjectTasks tasks) {
         Optional<Ce.Task> queued = tasks.queued(analysis, main);
@@ -247,7 +249,7 @@ public final class GateWait {
                 .thenApply(this::ended);
     }
 
-    /** With better words for what the server does not know, or does not show. */
+    /** Replaces not-found and forbidden errors with more helpful messages. */
     private static <T> CompletableFuture<T> known(CompletableFuture<T> answer, String unknown) {
         return answer.exceptionally(failure -> {
             Throwable cause = Causes.of(failure);

@@ -13,13 +13,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Where SonarQube's webhooks arrive. One that is signed with the right secret, new and of these minutes wakes who waits
- * for its project; nothing that it says is believed beyond that: who was woken asks the server.
+ * Receives SonarQube's webhooks. A delivery that is correctly signed, recent and not a replay wakes the steps that wait
+ * for its project. The payload is not trusted beyond that: each woken step queries the server.
  *
  * <p>Thread-safe.
  */
 public final class GateWebhooks {
-    /** How the sender's signature is called; HMAC-SHA256 of the body, in hexadecimal digits. */
+    /** The header that carries the HMAC-SHA256 of the body, in hexadecimal. */
     public static final String SIGNATURE = "X-Sonar-Webhook-HMAC-SHA256";
 
     private static final Duration LATEST = Duration.ofMinutes(15);
@@ -29,19 +29,19 @@ public final class GateWebhooks {
     private final List<Listener> listeners = new ArrayList<>();
     private final Map<String, Instant> seen = new LinkedHashMap<>();
 
-    /** What became of a delivery. */
+    /** The result of handling a delivery. */
     public enum Receipt {
         /** The waiting steps were notified. */
         TAKEN(200, "thank you"),
-        /** What it tells happened more than a quarter of an hour ago, or will happen later than now. */
+        /** The delivery's timestamp is more than 15 minutes in the past or in the future. */
         LATE(200, "this was sent too long ago, or by a clock that is far off; it is ignored"),
-        /** It came before: somebody who has seen it sends it again. */
+        /** The same delivery was already received. */
         REPLAYED(403, "this was delivered before"),
-        /** The signature is missing, or none of the secret that is configured. */
+        /** The signature is missing or does not match the configured secret. */
         FORGED(403, "the signature in " + SIGNATURE + " is not that of the secret that is configured here"),
-        /** It is signed, and yet nothing that SonarQube sends. */
+        /** The signature is valid, but the body is not a SonarQube payload. */
         STRANGE(400, "this is no delivery of SonarQube"),
-        /** Nobody has configured a secret. */
+        /** No secret is configured. */
         CLOSED(404, "no secret of SonarQube's webhook is configured here");
 
         private final int status;
@@ -52,12 +52,12 @@ public final class GateWebhooks {
             this.words = words;
         }
 
-        /** The HTTP status to answer with. */
+        /** The HTTP status of the response. */
         public int status() {
             return status;
         }
 
-        /** One line to answer with. */
+        /** The one-line body of the response. */
         public String words() {
             return words;
         }
@@ -65,16 +65,16 @@ public final class GateWebhooks {
 
     private record Listener(Analysis analysis, Runnable wake) {}
 
-    /** @param scheduler what time it is; a clock that is wrong by a quarter of an hour makes all deliveries late */
+    /** @param scheduler the clock; if it is off by more than 15 minutes, deliveries are ignored as late */
     public GateWebhooks(Scheduler scheduler) {
         this.scheduler = scheduler;
     }
 
     /**
-     * Listens until it is told otherwise.
+     * Registers a listener for deliveries about an analysis.
      *
-     * @param wake returns at once
-     * @return ends it
+     * @param wake must not block
+     * @return a callback that unregisters the listener
      */
     Runnable listen(Analysis analysis, Runnable wake) {
         Listener listener = new Listener(analysis, wake);
@@ -89,11 +89,11 @@ public final class GateWebhooks {
     }
 
     /**
-     * Takes a delivery in.
+     * Handles a delivery.
      *
-     * @param secret that the server signs with; empty: none is configured
-     * @param signature what {@link #SIGNATURE} says; empty: it is missing
-     * @param body as it came, byte for byte
+     * @param secret the secret that the server signs with, or empty if none is configured
+     * @param signature the value of the {@link #SIGNATURE} header, or empty if it is missing
+     * @param body the exact bytes received
      */
     public Receipt receive(String secret, String signature, byte[] body) {
         if (secret.isEmpty()) {
@@ -110,7 +110,8 @@ public final class GateWebhooks {
 
     private Receipt taken(GateDelivery delivery, String mark) {
         Instant now = scheduler.now();
-        // that of an analysis has the analysis' time, which is before the scan and the queue, or any day
+        // Skip the age check for an analysis. Its timestamp precedes the scan and the time in the queue, and can be set
+        // to any date.
         if (delivery.task().isEmpty()
                 && Duration.between(delivery.at(), now).abs().compareTo(LATEST) > 0) {
             return Receipt.LATE;
@@ -120,8 +121,8 @@ public final class GateWebhooks {
             if (seen.putIfAbsent(mark, now) != null) {
                 return Receipt.REPLAYED;
             }
-            // a step that is woken by an old one only asks again; the limit holds against floods of deliveries with the
-            // right secret
+            // Old entries can expire, because a replay only causes an extra poll. The size limit protects against a
+            // flood of correctly signed deliveries.
             seen.values().removeIf(at -> Duration.between(at, now).compareTo(LATEST.multipliedBy(2)) > 0);
             if (seen.size() > REMEMBERED) {
                 seen.remove(seen.keySet().iterator().next());
@@ -134,7 +135,7 @@ public final class GateWebhooks {
         return Receipt.TAKEN;
     }
 
-    /** How many listen. */
+    /** Returns the number of registered listeners. */
     synchronized int listening() {
         return listeners.size();
     }

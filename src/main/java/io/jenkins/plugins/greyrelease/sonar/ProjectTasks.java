@@ -6,10 +6,10 @@ import java.util.stream.Stream;
 import org.sonarqube.ws.Ce;
 
 /**
- * What a server tells of a project's tasks, those of all its branches and pull requests.
+ * The background tasks of a project, across all its branches and pull requests.
  *
- * @param queue those that have not ended, the oldest first
- * @param last the one that has ended last, if any has
+ * @param queue the unfinished tasks, oldest first
+ * @param last the most recently finished task, if any
  */
 record ProjectTasks(List<Ce.Task> queue, Optional<Ce.Task> last) {
 
@@ -19,8 +19,8 @@ record ProjectTasks(List<Ce.Task> queue, Optional<Ce.Task> last) {
     }
 
     /**
-     * Whether it takes the name of the main branch to say which of them an analysis means: a task of that branch names
-     * it or not, as the scanner does, and so does who asks.
+     * Whether the name of the main branch is needed to match these tasks to the analysis. Both a task and the caller
+     * may either name the main branch or omit it.
      */
     boolean needsMain(Analysis analysis) {
         return analysis.pullRequest().isEmpty()
@@ -30,12 +30,12 @@ record ProjectTasks(List<Ce.Task> queue, Optional<Ce.Task> last) {
                                         == analysis.branch().isPresent());
     }
 
-    /** The newest task in the queue that is of this branch or pull request. */
+    /** Returns the newest queued task for the branch or pull request of the analysis. */
     Optional<Ce.Task> queued(Analysis analysis, String main) {
         return queue.stream().filter(task -> of(task, analysis, main)).reduce((older, newer) -> newer);
     }
 
-    /** The task that has ended last, if it is of this branch or pull request. */
+    /** Returns the most recently finished task if it belongs to the branch or pull request of the analysis. */
     Optional<Ce.Task> ended(Analysis analysis, String main) {
         return last.filter(task -> of(task, analysis, main));
     }
@@ -52,7 +52,7 @@ record ProjectTasks(List<Ce.Task> queue, Optional<Ce.Task> last) {
         return isReport(task) && !task.hasPullRequest();
     }
 
-    /** There are others, such as the export of a project. */
+    /** Excludes other task types, such as project exports. */
     private static boolean isReport(Ce.Task task) {
         return task.getType().isEmpty() || task.getType().equals("REPORT");
     }

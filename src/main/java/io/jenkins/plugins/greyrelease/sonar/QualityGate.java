@@ -3,17 +3,17 @@ package io.jenkins.plugins.greyrelease.sonar;
 import java.util.List;
 
 /**
- * What the server says of a quality gate.
+ * The result of a quality gate.
  *
- * @param status of the gate as a whole
- * @param conditions all that were looked at, in the server's order
+ * @param status the overall status
+ * @param conditions all evaluated conditions, in the server's order
  */
 public record QualityGate(Status status, List<Condition> conditions) {
 
-    /** How a gate, or one of its conditions, stands. */
+    /** The status of a gate or of one of its conditions. */
     public enum Status {
         OK,
-        /** Only servers before 7.6 have it. */
+        /** Returned only by servers older than 7.6. */
         WARN,
         ERROR,
         /** There is no gate, or nothing was analysed yet. */
@@ -32,16 +32,16 @@ public record QualityGate(Status status, List<Condition> conditions) {
     }
 
     /**
-     * One condition.
+     * One condition of a gate.
      *
-     * @param metric its key, such as {@code new_coverage}
-     * @param comparator what makes it fail: {@code LT}, {@code GT}, {@code EQ} or {@code NE}
-     * @param actual the value that was found; empty: none
-     * @param threshold the value that it is compared with
+     * @param metric the metric key, such as {@code new_coverage}
+     * @param comparator the comparison that makes the condition fail: {@code LT}, {@code GT}, {@code EQ} or {@code NE}
+     * @param actual the measured value, or empty if there is none
+     * @param threshold the value that the measured value is compared with
      */
     public record Condition(String metric, Status status, String comparator, String actual, String threshold) {
 
-        /** Such as {@code new_coverage is 61.5, less than 80}. */
+        /** Returns a description such as {@code new_coverage is 61.5, less than 80}. */
         public String words() {
             String how =
                     switch (comparator) {

@@ -6,18 +6,18 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * What a scanner leaves behind in {@code report-task.txt}.
+ * The contents of the {@code report-task.txt} file that a scanner writes.
  *
- * @param task id of the task that analyses
- * @param project its key
- * @param server address of the server it was sent to; empty: not said
+ * @param task the ID of the analysis task
+ * @param project the project key
+ * @param server the URL of the server that received the report, if the file specifies it
  */
 public record ReportTask(String task, Optional<String> project, Optional<String> server) {
 
     /**
-     * Reads such a file.
+     * Parses the file's content.
      *
-     * @throws SonarException if it names no task
+     * @throws SonarException if it has no task ID
      */
     public static ReportTask of(String file, String text) {
         Properties lines = new Properties();

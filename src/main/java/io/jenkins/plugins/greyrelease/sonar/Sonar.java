@@ -38,13 +38,13 @@ import org.sonarqube.ws.client.qualitygates.QualitygatesService;
 import org.sonarqube.ws.client.server.ServerService;
 
 /**
- * A SonarQube server. Thread-safe; no call blocks.
+ * A client for a SonarQube server. Thread-safe and non-blocking.
  *
- * <p>Its accounts are users with passwords, or tokens as users without one: all servers that are supported understand
- * that, only newer ones take a token by itself.
+ * <p>It uses Basic authentication, and sends a token as a user name without a password. All supported servers accept
+ * that, whereas only newer ones accept bearer tokens.
  */
 public final class Sonar {
-    /** {@code 2026-12-22T14:43:40+0100}. */
+    /** SonarQube's timestamp format, such as {@code 2026-12-22T14:43:40+0100}. */
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssZ");
 
     private final String url;
@@ -54,11 +54,10 @@ public final class Sonar {
     private final Ids ids;
 
     /**
-     * @param url http or https; a slash at its end does not matter
-     * @param login who to be there, asked for each question; does not block for long
-     * @param client sends
-     * @param deliveries where its webhooks are heard of
-     * @param ids the source of randomness for waits
+     * @param url an http or https URL; a trailing slash is ignored
+     * @param login supplies the credentials for each request; must not block for long
+     * @param deliveries the receiver of this server's webhooks
+     * @param ids the source of randomness for polling delays
      */
     public Sonar(String url, Supplier<ServiceLogin> login, RetryingClient client, GateWebhooks deliveries, Ids ids) {
         this.url = url.replaceFirst("/+$", "");
@@ -69,12 +68,11 @@ public final class Sonar {
     }
 
     /**
-     * Waits for a gate.
+     * Creates a wait for the quality gate of an analysis.
      *
-     * @param analysis whose
-     * @param timeout how long the caller waits, for messages
-     * @param left how much of it is left, from its start; more than zero
-     * @param log hears what is waited for
+     * @param timeout the total timeout, used only in messages
+     * @param left the remaining time, counted from the start of the wait; must be positive
+     * @param log receives status messages
      */
     public GateWait wait(Analysis analysis, Duration timeout, Duration left, Consumer<String> log) {
         return new GateWait(this, analysis, timeout, left, log);
@@ -96,19 +94,21 @@ public final class Sonar {
         return deliveries;
     }
 
-    /** Its version, such as {@code 9.9.8.100196} or {@code 2025.1.0.102418}. */
+    /** Returns the server version, such as {@code 9.9.8.100196} or {@code 2025.1.0.102418}. */
     CompletableFuture<String> version() {
         return ask("read its version", connector -> new ServerService(connector).version())
                 .thenApply(String::strip);
     }
 
-    /** A task of its compute engine. */
+    /** Reads a Compute Engine task. */
     CompletableFuture<Ce.Task> task(String id) {
         return ask("read task " + id, connector -> new CeService(connector).task(new TaskRequest().setId(id)))
                 .thenApply(Ce.TaskResponse::getTask);
     }
 
-    /** When a task's report was sent; empty: the server does not know the task, since it forgets old ones. */
+    /**
+     * Returns when a task's report was submitted, or empty if the task does not exist. The server deletes old tasks.
+     */
     public CompletableFuture<Optional<Instant>> sentAt(String task) {
         return Futures.recover(
                 task(task).thenApply(Sonar::sent),
@@ -122,14 +122,12 @@ public final class Sonar {
                 at.isEmpty() ? Instant.EPOCH : OffsetDateTime.parse(at, TIME).toInstant());
     }
 
-    /** The tasks of a project. */
     CompletableFuture<ProjectTasks> tasks(String project) {
         return ask("read the tasks of project " + project, connector -> new CeService(connector)
                         .component(new ComponentRequest().setComponent(project)))
                 .thenApply(ProjectTasks::of);
     }
 
-    /** The name of a project's main branch. */
     CompletableFuture<String> mainBranch(String project) {
         return ask("read the branches of project " + project, connector -> new ProjectBranchesService(connector)
                         .list(new ListRequest().setProject(project)))
@@ -140,12 +138,12 @@ public final class Sonar {
                         .orElse(""));
     }
 
-    /** The gate of one analysis. */
+    /** Reads the gate of the analysis with this ID. */
     CompletableFuture<QualityGate> gate(String analysisId) {
         return gate("read the gate of analysis " + analysisId, new ProjectStatusRequest().setAnalysisId(analysisId));
     }
 
-    /** The gate of a project's newest analysis. */
+    /** Reads the gate of the latest analysis of a project, branch or pull request. */
     CompletableFuture<QualityGate> gate(Analysis analysis) {
         return gate(
                 "read the gate of " + analysis.words(),
@@ -202,7 +200,7 @@ public final class Sonar {
         return URI.create(url + "/" + asked.getPath() + (query.isEmpty() ? "" : "?" + query));
     }
 
-    /** The page of an analysis for people. */
+    /** Returns the URL of the dashboard page for an analysis. */
     String dashboard(Analysis analysis) {
         return url + "/dashboard?id=" + encoded(analysis.project())
                 + analysis.branch().map(name -> "&branch=" + encoded(name)).orElse("")

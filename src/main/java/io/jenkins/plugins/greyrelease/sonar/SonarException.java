@@ -1,6 +1,8 @@
 package io.jenkins.plugins.greyrelease.sonar;
 
-/** No gate can be had; the message says why and what to do, in one sentence for the person who wants it. */
+/**
+ * Thrown when a quality gate cannot be obtained. The message gives the user the cause and the remedy in one sentence.
+ */
 public final class SonarException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -9,7 +11,6 @@ public final class SonarException extends RuntimeException {
         super(message);
     }
 
-    /** As above, with what it came from. */
     SonarException(String message, Throwable cause) {
         super(message, cause);
     }

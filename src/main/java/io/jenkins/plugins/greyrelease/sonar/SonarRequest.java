@@ -15,16 +15,15 @@ import org.sonarqube.ws.client.WsRequest;
 import org.sonarqube.ws.client.WsResponse;
 
 /**
- * One call of SonarQube's client, taken apart. The client blocks from its request to its answer; here the same call is
- * made twice: once to learn what it would send, and, when the answer has come in the meantime without a thread, once
- * more to have it read.
+ * Adapts one call of SonarQube's blocking client to asynchronous HTTP. The call is made twice: first to capture the
+ * request that the client would send, and again after the response has arrived, so that the client parses it.
  *
- * @param <T> what the answer is read as
- * @param url of the server, without a slash at its end
- * @param call a single call of one of the client's services
+ * @param <T> the type of the parsed response
+ * @param url the server URL, without a trailing slash
+ * @param call a single call to one of the client's services
  */
 record SonarRequest<T>(String url, Function<WsConnector, T> call) {
-    /** What the client sends. */
+    /** Captures the request that the client would send. */
     WsRequest request() {
         try {
             call.apply(new Connector(url, SonarRequest::carriedOut));
@@ -38,13 +37,13 @@ record SonarRequest<T>(String url, Function<WsConnector, T> call) {
         throw new Sent(request);
     }
 
-    /** How the client reads an answer. */
+    /** Parses a response with the client. */
     T answer(HttpAnswer reply) {
         try {
             return call.apply(new Connector(url, request -> new Response(reply)));
         } catch (RuntimeException e) {
-            // what its parser throws on a proxy's page, for instance
-            // without its exception, which quotes the answer
+            // The parser throws on a proxy's error page, for example. Omit the cause, because its message quotes the
+            // response.
             throw reply.unexpected("the answer is none of SonarQube's");
         }
     }
@@ -61,7 +60,7 @@ record SonarRequest<T>(String url, Function<WsConnector, T> call) {
         }
     }
 
-    /** Carries the request out of the client; no failure. */
+    /** Carries the captured request out of the client. It does not indicate a failure. */
     private static final class Sent extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -73,7 +72,7 @@ record SonarRequest<T>(String url, Function<WsConnector, T> call) {
         }
     }
 
-    /** An answer as the client's own connector would hand it over. */
+    /** Presents a response in the form that the client's own connector would return. */
     private record Response(HttpAnswer reply) implements WsResponse {
         @Override
         public String requestUrl() {
@@ -90,7 +89,7 @@ record SonarRequest<T>(String url, Function<WsConnector, T> call) {
             return reply.status() / 100 == 2;
         }
 
-        /** Answers that are none were failures before they came here. */
+        /** Unsuccessful responses have already been turned into failures at this point. */
         @Override
         public WsResponse failIfNotSuccessful() {
             return this;
@@ -103,7 +102,7 @@ record SonarRequest<T>(String url, Function<WsConnector, T> call) {
 
         @Override
         public void close() {
-            // nothing is open: the whole answer is in memory
+            // Nothing to close, because the whole response is in memory.
         }
 
         @Override

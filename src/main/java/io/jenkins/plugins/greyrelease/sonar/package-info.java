@@ -1,7 +1,7 @@
 /**
- * Quality gates of SonarQube: waited for without a thread, by questions with time between them, and sooner when a
- * signed webhook says that something has changed.
+ * Waits for SonarQube quality gates without holding a thread. The server is polled, and a signed webhook triggers an
+ * immediate poll.
  *
- * <p>Requests are built and answers are read by SonarQube's own client; they travel over {@code http}.
+ * <p>SonarQube's own client builds the requests and parses the responses. The {@code http} package sends them.
  */
 package io.jenkins.plugins.greyrelease.sonar;

@@ -15,9 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** JSON objects, one or several in a row. */
+/** Parses one JSON object, or several concatenated ones. */
 final class JsonObjects {
-    /** Beyond what is read anyway, so that depth and length are refused in one place and one way. */
+    /**
+     * Jackson's limits are set above our own, so that excessive depth and length are rejected in one place with one
+     * message.
+     */
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(YamlReader.DEEPEST + 1)
@@ -33,7 +36,7 @@ final class JsonObjects {
         this.parser = parser;
     }
 
-    /** Empty if it is no JSON: it may be YAML that begins with a brace. */
+    /** Returns empty if the text is not valid JSON. It may still be YAML that starts with a brace. */
     static Optional<List<Document>> read(String text) {
         List<Document> documents = new ArrayList<>();
         try (JsonParser parser = FACTORY.createParser(text)) {

@@ -18,8 +18,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What scalars are to Kubernetes: its tools turn YAML 1.1 into JSON first (package {@code sigs.k8s.io/yaml}). A leading
- * 0 makes a number octal, {@code yes} and {@code on} are booleans, dates are texts.
+ * Interprets YAML scalars as Kubernetes does. Its tools first convert YAML 1.1 to JSON (package
+ * {@code sigs.k8s.io/yaml}): a leading 0 makes a number octal, {@code yes} and {@code on} are booleans, and dates are
+ * strings.
  */
 public final class KubernetesValues {
     private static final Set<String> TRUE =
@@ -43,15 +44,15 @@ public final class KubernetesValues {
     private static final BigInteger LEAST = BigInteger.valueOf(Long.MIN_VALUE);
     private static final BigInteger END = BigInteger.ONE.shiftLeft(64);
 
-    /** From here on Go writes a float with an exponent, which no whole number has. */
+    /** From this value on, Go writes a float with an exponent, so it is no longer read as an integer. */
     private static final double HUGE = 1e21;
 
     private KubernetesValues() {}
 
     /**
-     * A scalar as null, Boolean, Integer, Long, BigInteger, Double or String.
+     * Converts a scalar to null, Boolean, Integer, Long, BigInteger, Double or String.
      *
-     * @throws IllegalArgumentException if it is not what its tag says, or a number that JSON does not have
+     * @throws IllegalArgumentException if the value does not match its tag, or is a number that JSON cannot represent
      */
     public static Object of(Scalar scalar) {
         Object value = resolved(scalar);
@@ -89,7 +90,7 @@ public final class KubernetesValues {
         };
     }
 
-    /** Whole documents, for kinds whose fields nobody here knows. Of keys that are there twice the last counts. */
+    /** Converts a whole document, for kinds without a known schema. The last of any duplicate keys wins. */
     public static Object tree(YamlNode node) {
         if (node instanceof Scalar scalar) {
             return of(scalar);
@@ -107,9 +108,9 @@ public final class KubernetesValues {
     }
 
     /**
-     * A key, which JSON knows as text only.
+     * Converts a key to a string, because JSON has only string keys.
      *
-     * @throws IllegalArgumentException if it cannot be one
+     * @throws IllegalArgumentException if the node is not a valid key
      */
     static String key(YamlNode node) {
         Object key = node instanceof Scalar scalar ? resolved(scalar) : null;
@@ -154,7 +155,7 @@ public final class KubernetesValues {
         return number instanceof String ? text : number;
     }
 
-    /** A text if it is more than a double holds. */
+    /** Parses a double. Returns the string unchanged if it overflows. */
     private static Object number(String text) {
         double value = Double.parseDouble(text);
         return Double.isInfinite(value) ? text : (Object) value;
@@ -167,7 +168,7 @@ public final class KubernetesValues {
         return value.bitLength() < 64 ? (Object) value.longValue() : value;
     }
 
-    /** As Go's format %g: the fewest digits, and an exponent from 1e+06 on and below 0.0001. */
+    /** Formats like Go's %g: the fewest digits, with an exponent for values from 1e+06 or below 0.0001. */
     private static String shortest(float value) {
         if (Float.isNaN(value) || Float.isInfinite(value)) {
             return Float.isNaN(value) ? ".nan" : value > 0 ? ".inf" : "-.inf";

@@ -5,15 +5,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Writes a YAML text so that the library takes what the reader of {@code kubectl} takes. Lines stay what they were.
+ * Rewrites YAML so that the YAML library accepts everything that {@code kubectl} accepts. Line numbers are preserved.
  *
- * <p>Tabs between the parts of a text become spaces: those after a key or value ({@code name:⇥web}), and anywhere
- * inside of brackets. Tabs that indent lines, and those in texts, are left as they are.
+ * <p>Tabs between tokens become spaces: after a key or value ({@code name:⇥web}), and anywhere in a flow collection.
+ * Tabs in indentation and inside scalars are left unchanged.
  *
- * <p>Blocks without a line ({@code settings: |-}) become quotes: the library refuses them where what follows is
- * indented less than their key, or nothing follows. Its version 3 does not, but Jenkins ships version 2.
+ * <p>Empty block scalars ({@code settings: |-}) become quoted strings. The library rejects them at the end of the
+ * input, or if the next line is indented less than their key. Version 3 of the library accepts them, but Jenkins ships
+ * version 2.
  *
- * <p>Texts inside of brackets get quotes where the library takes their end for a sign: {@code [fd00::, -]}.
+ * <p>Plain scalars in flow collections are quoted if the library would mistake their last character for an indicator:
+ * {@code [fd00::, -]}.
  */
 final class LibrarySyntax {
     private static final String ENDS_FLOW = ",[]{}";
@@ -21,15 +23,15 @@ final class LibrarySyntax {
 
     private final char[] text;
     private int at;
-    /** Where the line begins. */
+    /** The index at which the current line starts. */
     private int line;
-    /** How many brackets are open. */
+    /** The nesting depth of flow collections. */
     private int flow;
-    /** Whether a key may begin here, outside of brackets: tabs are indentation then. */
+    /** Whether a key may start here, outside flow collections. Tabs then count as indentation. */
     private boolean fresh = true;
-    /** Column of what may turn out to be a key. */
+    /** The column of the token that may turn out to be a key. */
     private int key;
-    /** Column of the key or dash that the next value belongs to. */
+    /** The column of the key or dash that the next value belongs to. */
     private int parent = -1;
 
     /** The rewritten text, up to {@link #written}. */
@@ -119,7 +121,10 @@ final class LibrarySyntax {
         }
     }
 
-    /** Quotes a text inside of brackets whose end the library takes for a sign, as in {@code [fd00::, -]}. */
+    /**
+     * Quotes a plain scalar in a flow collection if the library would mistake its last character for an indicator, as
+     * in {@code [fd00::, -]}.
+     */
     private void bracketed(int begin) {
         boolean sign = text[at - 1] == ':' || text[at - 1] == '-' && at - begin == 1;
         if (flow > 0 && sign && at < text.length && ENDS_FLOW.indexOf(text[at]) >= 0) {
@@ -136,11 +141,12 @@ final class LibrarySyntax {
         while (at < text.length && text[at] != quote) {
             at += text[at] == '\\' && quote == '"' ? 2 : 1;
         }
-        // two single quotes are one in the text: the second begins what looks like another text
+        // An escaped quote ('') needs no special case, because its second half is scanned as the start of another
+        // string.
         at++;
     }
 
-    /** Inside of brackets a text goes on over lines however they are indented. */
+    /** Scans a plain scalar. In a flow collection it continues across lines regardless of indentation. */
     private void plain() {
         while (!isBreak(at) || flow > 0 && at < text.length) {
             boolean ends = text[at] == ':' && isBlank(at + 1)
@@ -162,7 +168,7 @@ final class LibrarySyntax {
         }
     }
 
-    /** A text below its key, whose first line ({@code |-}) says how it is written. */
+    /** Scans a block scalar, whose header (such as {@code |-}) defines its style. */
     private void block() {
         int begin = at;
         toEndOfLine();
@@ -178,7 +184,7 @@ final class LibrarySyntax {
         }
     }
 
-    /** @param indent how much more than its key the block is indented, if its first line says so */
+    /** @param indent the indentation indicator from the block's header, or empty if it has none */
     private boolean isEmpty(int from, String indent) {
         int most = indent.isEmpty() ? Integer.MAX_VALUE : Math.max(parent, 0) + Integer.parseInt(indent);
         int blanks = 0;
@@ -191,7 +197,7 @@ final class LibrarySyntax {
         return true;
     }
 
-    /** Those between {@code from}, the end of a line, and here. */
+    /** Counts the empty lines between the line end at {@code from} and the current position. */
     private int emptyLines(int from) {
         int breaks = 0;
         for (int i = from; i < at; i++) {
@@ -202,12 +208,12 @@ final class LibrarySyntax {
     }
 
     /**
-     * Passes the lines that belong to the text before them, since they are indented more than its key.
+     * Skips the continuation lines of a scalar, which are indented more than its key.
      *
-     * @param folded whether blanks at their beginnings count for nothing
+     * @param folded whether leading whitespace on these lines is insignificant
      */
     private void indented(boolean folded) {
-        // a block is indented in any case, also where it is the whole document
+        // A block scalar is always indented, even if it is the whole document.
         int least = folded ? parent : Math.max(parent, 0);
         while (at < text.length) {
             int next = at + 1;
@@ -233,7 +239,7 @@ final class LibrarySyntax {
         }
     }
 
-    /** {@code ---} or {@code ...}. */
+    /** Whether a document marker ({@code ---} or {@code ...}) starts here. */
     private boolean isMarker() {
         char c = text[at];
         return (c == '-' || c == '.')

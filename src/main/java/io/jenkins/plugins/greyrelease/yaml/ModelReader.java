@@ -25,34 +25,34 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Reads a document as Kubernetes' own decoder reads it into the types of the API, which knows no conversion: a text is
- * no number, and a number no text. What comes out is a tree that fits the model class.
+ * Reads a document as Kubernetes' decoder reads it into API types. There is no type coercion, so a string is not
+ * accepted as a number or vice versa. The result is a tree that fits the model class.
  */
 public record ModelReader(Findings findings) {
     private static final JsonMapper MAPPER = new JsonMapper();
     private static final Map<JavaType, Map<String, JavaType>> FIELDS = new ConcurrentHashMap<>();
 
-    /** Hears what is wrong, and decides what is. */
+    /** Receives the findings, and decides which of them are errors. */
     public interface Findings {
         /**
-         * A value that does not fit, or a key that cannot be one.
+         * Reports a value of the wrong type, or an invalid key.
          *
          * @param path such as {@code spec.template.spec.containers[0].image}
          */
         void wrong(YamlNode at, String path, String problem);
 
         /**
-         * A field that the type does not have.
+         * Reports a field that the type does not have.
          *
-         * @param known those that it has
+         * @param known the fields of the type
          */
         void unknown(YamlNode at, String path, Class<?> type, String name, Collection<String> known);
 
-        /** A key that is there a second time; the last one counts. */
+        /** Reports a duplicate key. The last occurrence wins. */
         void twice(YamlNode at, String path);
     }
 
-    /** A tree of maps, lists and scalars, in which fields that the type does not have are kept. */
+    /** Returns a tree of maps, lists and scalars. Unknown fields are kept. */
     public Object read(YamlNode node, Class<?> type) {
         return read(node, MAPPER.constructType(type), "");
     }
@@ -118,7 +118,7 @@ public record ModelReader(Findings findings) {
         return map;
     }
 
-    /** The API has bytes there, the models have text. */
+    /** Validates Base64, because these fields are bytes in the API but strings in the model classes. */
     private void base64(YamlNode data, Map<?, ?> read, String path) {
         if (!(data instanceof Mapping mapping)) {
             return;
@@ -147,7 +147,10 @@ public record ModelReader(Findings findings) {
         }
     }
 
-    /** What null is in a list or map: the type's empty value, since nothing else says that it is not there. */
+    /**
+     * Returns the replacement for null in a list or map. Kubernetes uses the type's zero value, because an element
+     * cannot be absent.
+     */
     private static @CheckForNull Object nothing(JavaType type) {
         return type.hasRawClass(String.class) ? "" : null;
     }
@@ -184,7 +187,7 @@ public record ModelReader(Findings findings) {
         return Number.class.isAssignableFrom(raw) && value instanceof Number;
     }
 
-    /** Times are texts as well. */
+    /** Timestamps are strings too. */
     private static boolean isText(Class<?> type) {
         return type == String.class || type == MicroTime.class || Temporal.class.isAssignableFrom(type);
     }
@@ -201,7 +204,10 @@ public record ModelReader(Findings findings) {
                 : said;
     }
 
-    /** What a text would be without its quotes; itself if nothing else. */
+    /**
+     * Returns the value that the string would have without quotes, or the string itself if that would be null or
+     * invalid.
+     */
     private static Object unquoted(String text) {
         try {
             Object value = KubernetesValues.of(new Scalar(text, true, "", 0, 0));
@@ -229,7 +235,7 @@ public record ModelReader(Findings findings) {
         return Number.class.isAssignableFrom(raw) ? "a number" : "a mapping (key: value)";
     }
 
-    /** Whether the model takes anything here: {@code Object}, or a class that keeps whatever it gets. */
+    /** Whether the model accepts any value here: {@code Object}, or a class that stores arbitrary content. */
     private static boolean isAny(JavaType type) {
         return type.hasRawClass(Object.class)
                 || !type.isContainerType()
@@ -242,7 +248,7 @@ public record ModelReader(Findings findings) {
         return List.of(IntOrString.class, Quantity.class, MicroTime.class).contains(type.getRawClass());
     }
 
-    /** The fields of a model class; none for other classes. */
+    /** Returns the fields of a model class, or an empty map for other classes. */
     static Map<String, JavaType> fields(JavaType type) {
         return FIELDS.computeIfAbsent(type, ModelReader::introspected);
     }

@@ -3,8 +3,8 @@ package io.jenkins.plugins.greyrelease.yaml;
 import java.util.Set;
 
 /**
- * Fields of the API of Kubernetes 1.36 that the model classes do not have. {@code testbed/scalars} finds them: it makes
- * objects with every field, and {@code KubernetesReadingTest} says which of them are refused here.
+ * Fields of the Kubernetes 1.36 API that the model classes lack. To find them, {@code testbed/scalars} generates
+ * objects with every field, and {@code KubernetesReadingTest} reports the ones that are rejected.
  */
 public final class NewerFields {
     private static final Set<String> ALL = Set.of(

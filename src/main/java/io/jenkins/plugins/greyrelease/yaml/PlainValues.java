@@ -9,21 +9,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Values of our own files, for which nothing says whether they are texts, numbers or booleans. */
+/** Converts values in this project's own files for which no schema defines the type. */
 final class PlainValues {
     private static final Set<String> YES = Set.of("true", "True", "TRUE", "yes", "Yes", "YES", "on", "On", "ON");
     private static final Set<String> NO = Set.of("false", "False", "FALSE", "no", "No", "NO", "off", "Off", "OFF");
 
     private PlainValues() {}
 
-    /** What YAML takes for a boolean, where one is wanted. */
+    /** Parses a YAML boolean, for places where a boolean is expected. */
     static Optional<Boolean> bool(String text) {
         return YES.contains(text) ? Optional.of(true) : NO.contains(text) ? Optional.of(false) : Optional.empty();
     }
 
     /**
-     * Lists, maps and texts. A number or boolean is one only if it is written back as it stands in the file: {@code 7},
-     * {@code 1.5} and {@code true}, but not {@code 1.10}, {@code 0123} or {@code yes}.
+     * Converts a node to lists, maps and scalars. A scalar becomes a number or boolean only if formatting it again
+     * gives the same text. That holds for {@code 7}, {@code 1.5} and {@code true}, but not for {@code 1.10},
+     * {@code 0123} or {@code yes}.
      */
     static Object of(YamlNode node) {
         if (node instanceof Sequence list) {

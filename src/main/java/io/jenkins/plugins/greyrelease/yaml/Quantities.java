@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.yaml;
 
 import java.util.regex.Pattern;
 
-/** Amounts as Kubernetes writes them; the models take any text for one. */
+/** Validates the syntax of Kubernetes quantities, because the model classes accept any string. */
 final class Quantities {
     private static final Pattern QUANTITY =
             Pattern.compile("([+-]?(?:\\d+(?:\\.\\d*)?|\\.\\d+))([numkMGTPE]|[KMGTPE]i|[eE][+-]?\\d+)?");

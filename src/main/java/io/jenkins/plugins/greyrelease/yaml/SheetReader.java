@@ -27,8 +27,8 @@ public final class SheetReader {
     /**
      * One row.
      *
-     * @param line where it starts, counted from 1
-     * @param cells all of them, also empty ones, without quotes and surrounding spaces; at least one
+     * @param line the line on which the row starts, from 1
+     * @param cells all cells, including empty ones, without quotes and surrounding spaces; at least one
      */
     public record Row(int line, List<String> cells) {
         public Row {

@@ -25,13 +25,14 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Makes nodes of what the library's parser finds. The library's own composer would recurse without limits, and counts
- * aliases instead of what they grow to: labels that 2,000 clusters share are no attack.
+ * Builds nodes from the events of the library's parser. The library's own composer is not used because it recurses
+ * without limit, and because it limits the number of aliases instead of their expanded size. That would reject
+ * legitimate files, such as labels shared by 2,000 clusters.
  */
 final class YamlDocuments {
     private static final String MERGE = "<<";
 
-    /** A node, and how many values are in it. */
+    /** An anchored node and the number of values in it. */
     private record Anchored(YamlNode node, long values) {}
 
     private final String text;
@@ -50,7 +51,7 @@ final class YamlDocuments {
         events = new Parse(settings).parseString(LibrarySyntax.of(text)).iterator();
     }
 
-    /** @throws YamlException at the first thing that cannot be read */
+    /** @throws YamlException at the first error */
     static List<Document> read(String text) {
         YamlDocuments documents = new YamlDocuments(text);
         List<Document> result = new ArrayList<>();
@@ -92,7 +93,7 @@ final class YamlDocuments {
         return message == null ? "not YAML" : message.strip().replaceAll("\\s*\\R\\s*", " ");
     }
 
-    /** The node that the next event begins, and steps behind it. */
+    /** Parses the node that starts at the next event, and advances past it. */
     private YamlNode node(int depth) {
         Event start = next;
         if (depth > YamlReader.DEEPEST) {
@@ -158,7 +159,7 @@ final class YamlDocuments {
         return entries;
     }
 
-    /** Of several mappings the first counts most, so it goes in last. */
+    /** When several mappings are merged, the first takes precedence, so it is added last. */
     private void merge(Event at, YamlNode from, List<Entry> into) {
         List<YamlNode> mappings = from instanceof Sequence many ? many.items() : List.of(from);
         for (int i = mappings.size() - 1; i >= 0; i--) {

@@ -1,6 +1,6 @@
 package io.jenkins.plugins.greyrelease.yaml;
 
-/** A text that is neither YAML nor JSON, or is more than is read. */
+/** Thrown when a text is neither valid YAML nor valid JSON, or exceeds the size limits. */
 public final class YamlException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -20,12 +20,12 @@ public final class YamlException extends RuntimeException {
         return document;
     }
 
-    /** From 1. */
+    /** The line number, from 1. */
     public int line() {
         return line;
     }
 
-    /** From 1. */
+    /** The column number, from 1. */
     public int column() {
         return column;
     }

@@ -17,9 +17,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One mapping of a file of our own, read key by key. Texts are what stands in the file: {@code 1.10}, {@code 0123} and
- * {@code NO} need no quotes. What is wrong is noted with file, line and path; reading goes on with what is left, so
- * that one run finds everything. Keys that nobody asked for are noted by {@link #end}.
+ * Reads one mapping of this project's own file formats, key by key. Strings are taken literally, so {@code 1.10},
+ * {@code 0123} and {@code NO} need no quotes. Each error is recorded with its file, line and path, and reading
+ * continues so that one run finds all errors. {@link #end} reports the keys that were never read.
  */
 public final class YamlFields {
     private final String file;
@@ -29,9 +29,7 @@ public final class YamlFields {
     private final List<String> asked = new ArrayList<>();
     private final YamlNode node;
 
-    /**
-     * @param path of this mapping in the file, such as {@code clusters[0]}; empty at the top
-     */
+    /** @param path the path of this mapping in the file, such as {@code clusters[0]}; empty for the root */
     private YamlFields(String file, String path, YamlNode node, Problems problems) {
         this.file = file;
         this.path = path;
@@ -46,11 +44,11 @@ public final class YamlFields {
     }
 
     /**
-     * The top of a file.
+     * Reads the root mapping of a file.
      *
-     * @param what it is, such as {@code fleet}, for the message if it is no YAML at all
-     * @param file its name, for messages
-     * @throws BadArgumentsException if it is no YAML, or empty
+     * @param what the kind of file, such as {@code fleet}, for the error if it is not valid YAML
+     * @param file the file's name, for messages
+     * @throws BadArgumentsException if the text is empty or not valid YAML
      */
     public static YamlFields read(String what, String file, String text, Problems problems) {
         return readIfAny(what, file, text, problems)
@@ -58,9 +56,9 @@ public final class YamlFields {
     }
 
     /**
-     * The top of a file; empty if nothing is in it.
+     * Reads the root mapping of a file, or returns empty if the file has no content.
      *
-     * @throws BadArgumentsException if it is no YAML
+     * @throws BadArgumentsException if the text is not valid YAML
      */
     public static Optional<YamlFields> readIfAny(String what, String file, String text, Problems problems) {
         try {
@@ -72,9 +70,9 @@ public final class YamlFields {
     }
 
     /**
-     * Values that do not come from a file, read as if they did; places are named by their path alone.
+     * Reads in-memory values as if they came from a file. Errors identify a value by its path only.
      *
-     * @param values texts, booleans, numbers, nulls, and lists and maps of them
+     * @param values strings, booleans, numbers, nulls, and lists and maps of them
      */
     public static YamlFields of(Map<String, ?> values, Problems problems) {
         return new YamlFields("", "", node(values), problems);
@@ -100,17 +98,17 @@ public final class YamlFields {
         }
     }
 
-    /** Text that may be missing. */
+    /** Reads an optional string. A blank string counts as missing. */
     public Optional<String> text(String key) {
         return value(key).flatMap(value -> scalar(key, value)).filter(text -> !text.isBlank());
     }
 
-    /** Text as it stands there, blank or not; empty if it is missing. */
+    /** Reads a string as written, even if it is blank. Returns an empty string if the key is missing. */
     public String written(String key) {
         return value(key).flatMap(value -> scalar(key, value)).orElse("");
     }
 
-    /** Text that must be there; empty (and noted) if it is not. */
+    /** Reads a required string. If it is missing, records an error and returns an empty string. */
     public String required(String key) {
         Optional<String> text = text(key);
         if (text.isEmpty() && value(key).filter(v -> !(v instanceof Scalar)).isEmpty()) {
@@ -119,7 +117,7 @@ public final class YamlFields {
         return text.orElse("");
     }
 
-    /** A whole number within bounds. */
+    /** Reads an integer within inclusive bounds. */
     public int integer(String key, int otherwise, int least, int most) {
         Optional<String> text = text(key);
         if (text.isEmpty()) {
@@ -133,7 +131,7 @@ public final class YamlFields {
         return otherwise;
     }
 
-    /** Whether it is set to true. */
+    /** Reads a boolean, which is false by default. */
     public boolean flag(String key) {
         Optional<String> text = text(key);
         Optional<Boolean> flag = text.flatMap(PlainValues::bool);
@@ -143,7 +141,7 @@ public final class YamlFields {
         return flag.orElse(false);
     }
 
-    /** A list of texts; one text alone counts as a list of one. */
+    /** Reads a list of strings. A single string counts as a list of one. */
     public List<String> texts(String key) {
         if (value(key).orElse(null) instanceof Scalar) {
             return text(key).stream().toList();
@@ -151,7 +149,10 @@ public final class YamlFields {
         return items(key).stream().flatMap(item -> scalar(key, item).stream()).toList();
     }
 
-    /** A mapping of texts; in one text, {@code a=1, b=2} is a mapping of two. A key without value has an empty text. */
+    /**
+     * Reads a mapping of strings, or a single string of pairs such as {@code a=1, b=2}. A key without a value maps to
+     * an empty string.
+     */
     public SortedMap<String, String> map(String key) {
         SortedMap<String, String> map = new TreeMap<>();
         if (value(key).orElse(null) instanceof Scalar) {
@@ -164,7 +165,7 @@ public final class YamlFields {
         return map;
     }
 
-    /** A mapping of values that have no type of their own, in order; see {@link PlainValues#of}. */
+    /** Reads a mapping of untyped values, in order; see {@link PlainValues#of}. */
     public Map<String, Object> values(String key) {
         Map<String, Object> values = new LinkedHashMap<>();
         child(key)
@@ -173,7 +174,7 @@ public final class YamlFields {
         return values;
     }
 
-    /** A value of any type; see {@link PlainValues#of}. */
+    /** Reads a value of any type; see {@link PlainValues#of}. */
     public Optional<Object> any(String key) {
         return value(key).map(PlainValues::of);
     }
@@ -192,12 +193,12 @@ public final class YamlFields {
         }
     }
 
-    /** A mapping with keys of its own. */
+    /** Reads a nested mapping. */
     public Optional<YamlFields> child(String key) {
         return value(key).map(value -> new YamlFields(file, at(key), value, problems));
     }
 
-    /** A list of mappings. */
+    /** Reads a list of mappings. */
     public List<YamlFields> children(String key) {
         List<YamlNode> items = items(key);
         List<YamlFields> children = new ArrayList<>();
@@ -207,13 +208,13 @@ public final class YamlFields {
         return children;
     }
 
-    /** Notes that a key's value is wrong. */
+    /** Records an error for a key's value. */
     public void bad(String key, String problem) {
         YamlNode at = fields.containsKey(key) ? fields.get(key).value() : node;
         problems.add(place(at) + at(key) + ": " + problem);
     }
 
-    /** Notes the keys that nobody asked for. Call last. */
+    /** Records an error for each key that was never read. Call this last. */
     public void end() {
         fields.forEach((key, entry) -> {
             if (!asked.contains(key)) {

@@ -2,7 +2,7 @@ package io.jenkins.plugins.greyrelease.yaml;
 
 import java.util.List;
 
-/** Says what is wrong with YAML where the library only says what it did not expect. */
+/** Turns the library's "unexpected token" errors into messages that name the likely cause. */
 final class YamlMistakes {
     private static final String NO_BREAK_SPACE = "\u00a0";
     private static final String FULL_WIDTH_COLON = "\uff1a";
@@ -11,9 +11,9 @@ final class YamlMistakes {
     private YamlMistakes() {}
 
     /**
-     * What to tell a person.
+     * Returns the message for the user.
      *
-     * @param line where the library stopped, from 1; the mistake may be on the line before
+     * @param line the line at which the library stopped, from 1; the error may be on the previous line
      */
     static String explained(String text, int line, String problem) {
         List<String> near = text.lines().skip(Math.max(0, line - 2)).limit(2).toList();

@@ -4,25 +4,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A part of a YAML or JSON document, as it stands there. An alias is the very node that it stands for. */
+/** An uninterpreted node of a YAML or JSON document. An alias resolves to the same instance as its anchor. */
 public sealed interface YamlNode {
 
-    /** The line on which it begins, from 1; 0 if it comes from no file. */
+    /** The line on which the node starts, from 1, or 0 if the node does not come from a file. */
     int line();
 
-    /** The column in which it begins, from 1. */
+    /** The column at which the node starts, from 1. */
     int column();
 
     /**
-     * A text, number, boolean or nothing: which of them depends on the reader.
+     * A string, number, boolean or null. The reader decides which.
      *
-     * @param plain whether it has no quotes, so that it may be something else than text
-     * @param tag such as {@code tag:yaml.org,2002:int}, if it has one; else empty
+     * @param plain whether the scalar is unquoted, so that it may be something other than a string
+     * @param tag such as {@code tag:yaml.org,2002:int}, or empty if there is none
      */
     record Scalar(String text, boolean plain, String tag, int line, int column) implements YamlNode {
         static final String TAG = "tag:yaml.org,2002:";
 
-        /** Whether nothing is said: {@code key:}, {@code key: ~} and {@code key: null}. */
+        /** Whether this is a YAML null: {@code key:}, {@code key: ~} or {@code key: null}. */
         public boolean isNull() {
             return tag.equals(TAG + "null")
                     || plain
@@ -38,15 +38,15 @@ public sealed interface YamlNode {
         }
     }
 
-    /** Keys with values, in order; a key may be there twice. */
+    /** Keys with values, in order. Duplicate keys are kept. */
     record Mapping(List<Entry> entries, int line, int column) implements YamlNode {
         public Mapping {
             entries = List.copyOf(entries);
         }
 
         /**
-         * The entries by the texts of their keys, for files of our own: a key of the mapping itself goes before one
-         * that {@code <<} brings. Of the former the first counts, of the latter the last.
+         * Returns the entries by key, for this project's own files. The mapping's own keys override keys merged with
+         * {@code <<}. Among duplicate own keys the first wins, and among merged keys the last.
          */
         Map<String, Entry> byKey() {
             Map<String, Entry> fields = new LinkedHashMap<>();
@@ -62,7 +62,7 @@ public sealed interface YamlNode {
     /**
      * A key with its value.
      *
-     * @param merged whether it comes from a mapping that {@code <<} names
+     * @param merged whether the entry was merged with {@code <<}
      */
     record Entry(YamlNode key, YamlNode value, boolean merged) {}
 }

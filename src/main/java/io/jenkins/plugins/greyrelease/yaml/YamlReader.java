@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Reads YAML and JSON, whatever they are about. A text that begins with a brace is JSON, several objects in a row
- * included, and YAML where it is no JSON: so {@code kubectl} has it.
+ * Parses YAML and JSON without a schema. As in {@code kubectl}, a text that starts with a brace is parsed as one or
+ * more JSON objects, and as YAML if that fails.
  */
 public final class YamlReader {
-    /** How deep lists and mappings may lie in each other. */
+    /** The maximum nesting depth of lists and mappings. */
     public static final int DEEPEST = 100;
 
-    /** How many values a file may have, those counted again that an alias repeats. */
+    /** The maximum number of values in a file, after aliases are expanded. */
     public static final int MOST_VALUES = 3_000_000;
 
     /** Files that a Windows editor saved keep their byte-order marks when they are concatenated. */
@@ -21,17 +21,17 @@ public final class YamlReader {
     private YamlReader() {}
 
     /**
-     * A document.
+     * One document of a file.
      *
-     * @param number in its file, from 1
-     * @param root empty if nothing is in it
+     * @param number the position in the file, from 1
+     * @param root empty if the document has no content
      */
     public record Document(int number, Optional<YamlNode> root) {}
 
     /**
-     * The documents of a file, in order.
+     * Parses the documents of a file, in order.
      *
-     * @throws YamlException at the first thing that cannot be read
+     * @throws YamlException at the first error
      */
     public static List<Document> documents(String file) {
         String text = JOINED_MARK.matcher(file).replaceAll("");
@@ -45,9 +45,9 @@ public final class YamlReader {
     }
 
     /**
-     * What a file holds that is one document; empty if there is nothing in it.
+     * Parses a file that has a single document. Returns empty if it has no content.
      *
-     * @throws YamlException if it cannot be read, or is more than one
+     * @throws YamlException if the text is invalid or has several documents
      */
     public static Optional<YamlNode> one(String text) {
         List<Document> filled =

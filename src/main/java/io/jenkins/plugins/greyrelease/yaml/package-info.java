@@ -1,5 +1,6 @@
 /**
- * The one way in for YAML and JSON: texts become nodes with their places. What a scalar means is up to who reads them:
- * {@code KubernetesValues} for what kubectl would read, {@code YamlFields} for files of our own.
+ * The single entry point for parsing YAML and JSON into nodes with source positions. The reader decides what a scalar
+ * means: {@code KubernetesValues} for files that kubectl would read, and {@code YamlFields} for this project's own
+ * files.
  */
 package io.jenkins.plugins.greyrelease.yaml;
