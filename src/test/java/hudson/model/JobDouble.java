@@ -2,7 +2,7 @@ package hudson.model;
 
 import java.io.File;
 
-/** A job of a test: a folder with a name. */
+/** A fake job that has only a name and a root directory. */
 public final class JobDouble extends Job<JobDouble, RunDouble> {
     private final String name;
     private final File folder;

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import jenkins.scm.RunWithSCM;
 
-/** A run of a test. All succeeded. */
+/** A fake run whose result is always SUCCESS. */
 public final class RunDouble extends Run<JobDouble, RunDouble> implements RunWithSCM<JobDouble, RunDouble> {
     public final List<Cause> causes = new ArrayList<>();
     public final List<ChangeLogSet<? extends ChangeLogSet.Entry>> changes = new ArrayList<>();
-    /** Null once it was deleted, or if there was none. */
+    /** The previous run, or null if there was none or it was deleted. */
     public RunDouble before;
 
     private final JobDouble job;
@@ -21,7 +21,7 @@ public final class RunDouble extends Run<JobDouble, RunDouble> implements RunWit
         this.number = number;
     }
 
-    /** Started by a run of another job. */
+    /** Marks this run as triggered by a run of another job. */
     public void startedBy(RunDouble upstream) {
         causes.add(new Cause.UpstreamCause() {
             @Override
@@ -36,7 +36,7 @@ public final class RunDouble extends Run<JobDouble, RunDouble> implements RunWit
         });
     }
 
-    /** Started by a person. */
+    /** Marks this run as started by a user. */
     public void startedBy(String user) {
         causes.add(new Cause.UserIdCause() {
             @Override

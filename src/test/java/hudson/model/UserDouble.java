@@ -1,6 +1,6 @@
 package hudson.model;
 
-/** A user of a test. */
+/** A fake user. */
 public final class UserDouble extends User {
     private final String id;
 

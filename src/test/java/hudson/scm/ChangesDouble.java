@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 
-/** The changelog of a run of a test. */
+/** A fake changelog of a run. */
 public final class ChangesDouble extends ChangeLogSet<ChangesDouble.Change> {
     private final List<Change> changes;
 
@@ -19,7 +19,7 @@ public final class ChangesDouble extends ChangeLogSet<ChangesDouble.Change> {
         return changes.iterator();
     }
 
-    /** One entry. */
+    /** A changelog entry with a commit ID and an author. */
     public static final class Change extends ChangeLogSet.Entry {
         private final String id;
         private final String author;

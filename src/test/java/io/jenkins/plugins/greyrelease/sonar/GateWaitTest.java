@@ -114,7 +114,7 @@ class GateWaitTest {
         assertThat(time.elapsed()).isLessThan(Duration.ofSeconds(5));
     }
 
-    /** Of a project without such a task SonarQube goes on to give the gate of the analysis before. */
+    /** If the newest task has failed, SonarQube still returns the gate of the previous analysis. */
     @ParameterizedTest
     @CsvSource({"FAILED, failed: Unrecoverable", "CANCELED, was cancelled"})
     void theOldGateIsNotTakenWhereTheNewestAnalysisCameToNothing(Ce.TaskStatus end, String how) {
@@ -162,7 +162,10 @@ class GateWaitTest {
         }
     }
 
-    /** Its version is what scanners leave in {@code report-task.txt}; SonarScanner for .NET tells it by that. */
+    /**
+     * This is the version that scanners write to {@code report-task.txt} for SonarQube Cloud. SonarScanner for .NET
+     * detects Cloud by it.
+     */
     @Test
     void sonarQubeCloudIsNoOldServer() {
         server.faults().version("8.0.0.51682");

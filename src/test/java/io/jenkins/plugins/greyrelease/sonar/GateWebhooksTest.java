@@ -24,7 +24,7 @@ class GateWebhooksTest {
     private final GateWebhooks deliveries = new GateWebhooks(time);
     private final List<String> woken = new ArrayList<>();
 
-    /** A delivery as SonarQube sends it, signed rightly. */
+    /** Sends a correctly signed delivery in SonarQube's format. */
     static Receipt deliver(GateWebhooks to, Instant at, String project, String task) {
         byte[] body = body(at, project, task);
         return to.receive(SECRET, signature(body), body);
@@ -100,7 +100,7 @@ class GateWebhooksTest {
         assertThat(woken).containsExactly("cart");
     }
 
-    /** SonarQube writes the time of the analysis, which may be set to any day. */
+    /** SonarQube sends the time of the analysis, which can be set to any date. */
     @Test
     void thatOfAnAnalysisIsTakenHoweverLongItTook() {
         listen("cart", "");

@@ -57,7 +57,7 @@ class ClusterFailoverTest {
         assertThat(replicas("nh")).isEqualTo(8);
     }
 
-    /** A yes is given once, also where the process restarts after it. */
+    /** The confirmation is requested only once, even if the process restarts after it. */
     @Test
     void peopleAreAskedWhetherASilentClusterIsOffAndTheirYesIsKept() {
         rig.time.advance(Duration.ofMinutes(2));

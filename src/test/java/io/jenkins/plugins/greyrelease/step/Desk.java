@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Where an approval of a test is asked; its record is kept as text, as a controller's disk does. */
+/** A fake approval host. It stores the record as a string, as a Jenkins controller does on disk. */
 public final class Desk implements ApprovalHost {
     public static final VoteSubject BATCH = new VoteSubject("r1", "cart", "a1b2c3", "cart@sha256:1", "1/3", "gd9-a");
 
@@ -39,21 +39,21 @@ public final class Desk implements ApprovalHost {
     public final List<String> log = Collections.synchronizedList(new ArrayList<>());
     public final List<VoteRequest> asked = new ArrayList<>();
     private final Scheduler time;
-    /** Of the process that asks now. */
+    /** The scheduler of the current simulated process. */
     private SerialScheduler scheduler;
 
-    /** Who people of the ticket system are here, as an administrator says at that moment. */
+    /** The current mapping from Jira accounts to local users. */
     public final Map<String, String> accounts = new TreeMap<>();
 
     public VoteSubject ballot = BATCH;
     public String kept;
-    /** Hears of each change of the record. */
+    /** Called for each change of the record. */
     public BiConsumer<Approval, List<Approval.Note>> onKept = (record, news) -> {};
 
-    /** Null: nothing is asked. */
+    /** The open prompt, or null if there is none. */
     public volatile VoteRequest open;
 
-    /** Other places where people vote. */
+    /** External sources of votes. */
     public Function<ManualApprovalArgs, List<VoteSource>> sources = args -> List.of();
 
     public Desk(Scheduler time) {
@@ -67,7 +67,7 @@ public final class Desk implements ApprovalHost {
         });
     }
 
-    /** The ticket that the arguments name is one of this Jira. */
+    /** Uses this Jira for the ticket named in the arguments. */
     public Desk jira(StandInJira jira) {
         Ids ids = new FakeHost(null, time).ids();
         RetryingClient http =
@@ -83,7 +83,7 @@ public final class Desk implements ApprovalHost {
         return this;
     }
 
-    /** Begins one. */
+    /** Creates a new approval. */
     public ApprovalRun run(Map<String, Object> given) {
         ManualApprovalArgs args = ManualApprovalArgs.from(given);
         Approval begins = ApprovalRun.begin("a1", args, ballot, scheduler.now());
@@ -91,7 +91,7 @@ public final class Desk implements ApprovalHost {
         return new ApprovalRun(this, args, begins);
     }
 
-    /** Goes on with one from what was kept of it, in another process. */
+    /** Simulates a restart, and resumes the approval from its stored record. */
     public ApprovalRun restarted(Map<String, Object> given) {
         open = null;
         scheduler.stop();
@@ -99,12 +99,12 @@ public final class Desk implements ApprovalHost {
         return new ApprovalRun(this, ManualApprovalArgs.from(given), ApprovalJson.read(kept));
     }
 
-    /** A vote on what is asked now. */
+    /** Creates a vote on the open prompt. */
     public Vote says(String person, boolean yes) {
         return says(person, yes, open == null ? ballot : open.ballot());
     }
 
-    /** A vote on a page that shows this. */
+    /** Creates a vote cast on a page that shows the given subject. */
     public Vote says(String person, boolean yes, VoteSubject shown) {
         return new Vote(person, yes, scheduler.now(), "", "page", shown);
     }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code buildBaseImage} with a Dockerfile, and a simulated cluster to build it. */
+/** A fixture for {@code buildBaseImage} with a Dockerfile, including a simulated build cluster. */
 abstract class DockerfileRig {
     static final String NAMESPACE = "image-builds";
     static final BuildsSpec BUILDS = new BuildsSpec(

@@ -31,7 +31,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** {@code buildBaseImage} with a Dockerfile: what comes of it, and what is refused. */
+/** Tests the results of {@code buildBaseImage} with a Dockerfile, and the input that it rejects. */
 class DockerfileStepTest extends DockerfileRig {
 
     @Test

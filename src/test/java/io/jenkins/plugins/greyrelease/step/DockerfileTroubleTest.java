@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** {@code buildBaseImage} with a Dockerfile: everything that can be in the way of its Job. */
+/** Tests {@code buildBaseImage} with a Dockerfile when its Job fails or cannot run. */
 class DockerfileTroubleTest extends DockerfileRig {
 
     @Test

@@ -25,46 +25,44 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Surroundings of a step that releases nothing: a fleet, a clock, a log and perhaps a block. */
+/** A fake environment for steps that release nothing. It provides a fleet, a clock, a log and optionally a block. */
 public class FakeHost implements StepEnvironment {
     public final List<String> log = new ArrayList<>();
     private final Fleet fleet;
-    /** Of its block; null: it has none. */
+    /** The verdict of the step's block, or null if the step has no block. */
     CompletableFuture<ReleaseHooks.Verdict> verdict;
     /** Label and environment of each run of the block. */
     final List<String> blocks = new ArrayList<>();
 
-    /** The other systems. */
     public ExternalServices services = ExternalServices.NONE;
-    /** The workspace: path and content. */
+    /** The workspace files, as content by path. */
     public final Map<String, String> files = new TreeMap<>();
 
     /** The variables that the enclosing release passed to its block; none outside a release. */
     public final Map<String, String> variables = new TreeMap<>();
 
-    /** The enclosing release; null: none, or it has not been resumed yet. */
+    /** The enclosing release, or null if there is none or it has not been resumed yet. */
     public Release surrounding;
 
-    /** What the step has kept. */
+    /** The values that the step has stored. */
     public final Map<String, String> notes = new TreeMap<>();
 
     public Registries registries = Registries.NONE;
 
-    /** Questions to people, with the answers. */
+    /** The outcome of each approval request, by message. */
     public final Map<String, CompletableFuture<StepOutcome>> asked = new LinkedHashMap<>();
 
-    /** Who hears what happens. */
     public RunNotifier news;
 
-    /** Folder whose files become layers; null: there is none. */
+    /** The directory whose files become layers, or null if there is none. */
     Path workspace;
 
-    /** How many names were given; processes beside each other begin at different ones. */
+    /** The counter for generated IDs. Concurrent processes must start at different values. */
     int named;
 
     private final Scheduler scheduler;
 
-    /** Clusters {@code a} and {@code b}; each runs ten pods of each of these apps, such as {@code shop/cart}. */
+    /** Creates clusters {@code a} and {@code b}. Each runs ten pods of every given app, such as {@code shop/cart}. */
     public static StandaloneClusters clusters(VirtualTime time, String... apps) {
         return new StandaloneClusters(
                 FleetSpec.simulated(List.of("a", "b")),
@@ -74,7 +72,7 @@ public class FakeHost implements StepEnvironment {
                 1);
     }
 
-    /** @param fleet may be null where the step was given its clusters */
+    /** @param fleet may be null if the step is given its clusters directly */
     public FakeHost(Fleet fleet, Scheduler scheduler) {
         this.fleet = fleet;
         this.scheduler = scheduler;

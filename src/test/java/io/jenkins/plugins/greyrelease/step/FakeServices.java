@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Other systems that a test needs. */
+/** Creates external service configurations for tests. */
 public final class FakeServices {
     private FakeServices() {}
 
-    /** One Prometheus without a login, and nothing else. */
+    /** Returns services that consist of one Prometheus without credentials. */
     public static ExternalServices prometheus(String url, RetryingClient client) {
         return new ExternalServices(
                 Optional.empty(),

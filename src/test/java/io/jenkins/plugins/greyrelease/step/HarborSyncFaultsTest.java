@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a user of {@code harborSync} sees of every trouble: the step's outcome and its message. */
+/** Checks the outcome and message of {@code harborSync} for each kind of registry failure. */
 class HarborSyncFaultsTest {
     private static final int CHUNKS = 5;
 
@@ -58,7 +58,7 @@ class HarborSyncFaultsTest {
         assertThat(outcome.status()).as(outcome.message()).isEqualTo(Status.FAILURE);
         assertThat(outcome.result()).as("what has the image").isEmpty();
         assertThat(gd9.digest("shop/cart", "1.4")).isEmpty();
-        // no name of a class, nothing said twice, no secret
+        // The message must not contain class names, repetitions or secrets.
         assertThat(outcome.message())
                 .doesNotContain("Exception", "HttpFailure", "registry gd9: registry gd9", Stage.SECRET);
         return outcome.message();

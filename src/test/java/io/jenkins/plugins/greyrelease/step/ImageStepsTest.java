@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code buildBaseImage} and {@code buildImage} from their arguments to what they return. */
+/** End-to-end tests of {@code buildBaseImage} and {@code buildImage}, from arguments to return value. */
 class ImageStepsTest {
     private static final String DEFINITION = """
         from: scratch

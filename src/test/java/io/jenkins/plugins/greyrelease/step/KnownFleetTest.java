@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** What refusals tell a job that may release to gd9-a only, in namespace shop. */
+/** Checks what error messages reveal to a job that may release only to namespace shop in gd9-a. */
 class KnownFleetTest {
     private static final TaskRunner.Rules FOLDER = (namespace, clusters, pushes) -> clusters.stream()
             .filter(cluster -> !cluster.equals("gd9-a") || !namespace.equals("shop"))

@@ -56,7 +56,7 @@ class NodeMaintenanceTest {
                 .containsKeys("cluster", "evicted", "reason");
     }
 
-    /** A run of the block that is under way is joined only if it is asked for in the same words. */
+    /** A running block is rejoined only if it is requested with the same label and environment. */
     @Test
     void afterARestartTheSameBlockIsAskedForInTheSameWords() {
         ControllerProcess life = new ControllerProcess();
@@ -73,7 +73,7 @@ class NodeMaintenanceTest {
         assertThat(after.blocks.get(0)).isEqualTo(before.blocks.get(0));
     }
 
-    /** Both have lost their process, and the one that had waited comes back first. */
+    /** Both steps lose their process, and the one that was waiting restarts first. */
     @Test
     void ofTwoThatAskForTheSameTheOneWhoseBlockWorksGoesFirstAfterARestart() {
         ControllerProcess life = new ControllerProcess();

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 
 class PipelineValuesTest {
 
-    /** What a Pipeline could hand over: its getter must never be called. */
+    /** An object that a Pipeline could pass. Its getter must never be called. */
     public static final class Leading {
-        /** Where a serialiser would go. */
+        /** A serializer would call this getter. */
         public Object getBehind() {
             throw new AssertionError("a getter was called");
         }

@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class RunNotifiers {
     private RunNotifiers() {}
 
-    /** Sends nothing. */
+    /** Returns a notifier that sends nothing. */
     public static RunNotifier nobody(Scheduler scheduler) {
         return new RunNotifier(
                 new NotificationSender(List::of, scheduler, line -> {}),

@@ -62,7 +62,7 @@ class TagResolverTest {
         stand.named("test").put("shop/cart", "2", image);
     }
 
-    /** A process that releases in the rig's clusters, and dies with its life. */
+    /** A host that releases to the rig's clusters and stops when its simulated process is killed. */
     private final class RigHost extends FakeHost {
         RigHost() {
             super(rig.fleet(life), life.scheduler(rig.time));

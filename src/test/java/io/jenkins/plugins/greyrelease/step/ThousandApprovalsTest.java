@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ThousandApprovalsTest {
     private static final int APPROVALS = 1000;
     private static final int THREADS = 4;
-    /** Each of that many has one. */
+    /** Every nth approval has a ticket. */
     private static final int WITH_TICKET = 10;
 
     private static final Map<String, Object> GIVEN =
@@ -35,7 +35,9 @@ class ThousandApprovalsTest {
         return given;
     }
 
-    /** On the scheduler that a Jenkins has, in real time: each waits with two timers set, and some look at tickets. */
+    /**
+     * Runs in real time on the scheduler that Jenkins uses. Each approval has two timers, and some also poll a ticket.
+     */
     @Test
     void aThousandThatWaitAtOnceTakeNoThreadsBeyondThoseOfTheScheduler() {
         OwnThreads.run("the process that waits", ThousandApprovalsTest::wait);

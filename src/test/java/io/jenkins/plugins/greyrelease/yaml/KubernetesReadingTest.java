@@ -25,7 +25,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Compares this reader with Kubernetes' own; {@code testbed/scalars/compare} makes the table and runs this. */
+/**
+ * Compares this reader with Kubernetes' own. {@code testbed/scalars/compare} generates the table and runs this test.
+ */
 class KubernetesReadingTest {
     private static final JsonMapper MAPPER = new JsonMapper();
     private static final Map<String, Class<?>> TYPES = Map.of(
@@ -57,7 +59,7 @@ class KubernetesReadingTest {
                     read(type, text, theirs.map(JsonNode::asText).orElse(""));
             boolean same = theirs.isPresent() == ours.isPresent()
                     && theirs.map(each -> same(type, each, ours.get())).orElse(true);
-            // a document that only we can read harms nobody: its fields are checked next
+            // Accepting a document that Kubernetes rejects is harmless, because its fields are validated afterwards.
             boolean generous = type.equals("document") && theirs.isEmpty();
             int[] count = counts.computeIfAbsent(type, each -> new int[3]);
             count[same ? 0 : generous ? 1 : 2]++;
@@ -89,7 +91,7 @@ class KubernetesReadingTest {
         }
     }
 
-    /** @param name as Go has it, such as {@code k8s.io/api/apps/v1.Deployment} */
+    /** @param name the Go type name, such as {@code k8s.io/api/apps/v1.Deployment} */
     private static Class<?> model(String name) {
         String[] parts = name.split("[/.]");
         String kind = parts[parts.length - 1];
@@ -98,7 +100,7 @@ class KubernetesReadingTest {
             try {
                 return Class.forName("io.fabric8.kubernetes.api.model." + place + kind);
             } catch (ClassNotFoundException e) {
-                // the models are not consistent about where they are
+                // The model classes have no consistent package layout, so try the next candidate.
             }
         }
         throw new IllegalStateException("no model of " + name);
@@ -106,7 +108,7 @@ class KubernetesReadingTest {
 
     private static boolean same(String type, JsonNode theirs, JsonNode tree) {
         if (type.equals("object")) {
-            // that every field is known is all there is to see
+            // For whole objects, it is enough that every field is known.
             return true;
         }
         if (type.equals("document")) {
@@ -127,7 +129,7 @@ class KubernetesReadingTest {
         if (type.equals("bytes") && theirs.isNull()) {
             return ours.isNull() || ours.asText().isEmpty();
         }
-        // what is not said is the type's zero in Go
+        // In Go, an absent value is the type's zero value.
         return ours.isNull()
                 ? List.of("null", "0", "false", "\"\"", "\"0\"").contains(theirs.toString())
                 : equal(theirs, ours);

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What Kubernetes' own reader makes of these, as {@code testbed/scalars/compare} found. */
+/** The expected values are those of Kubernetes' own parser, as determined by {@code testbed/scalars/compare}. */
 class KubernetesValuesTest {
     private static final String REFUSED = "refused";
 
@@ -147,7 +147,7 @@ class KubernetesValuesTest {
         assertThat(read(written, PodSpec.class)).isEqualTo(read);
     }
 
-    /** The only scalar in a document. */
+    /** Returns the only scalar in a document. */
     private static String read(String document, Class<?> type) {
         List<String> problems = new ArrayList<>();
         Object value = new ModelReader(new Noted(problems))
@@ -158,7 +158,7 @@ class KubernetesValuesTest {
         return problems.isEmpty() ? String.valueOf(value) : REFUSED;
     }
 
-    /** Everything is a problem. */
+    /** Records every finding as a problem. */
     record Noted(List<String> problems) implements ModelReader.Findings {
         @Override
         public void wrong(YamlNode at, String path, String problem) {

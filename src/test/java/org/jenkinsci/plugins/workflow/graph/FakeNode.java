@@ -5,7 +5,10 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import org.jenkinsci.plugins.workflow.actions.ThreadNameAction;
 
-/** A node of a flow graph. It is in this package because the constructors of the signatures are package-private. */
+/**
+ * A fake flow graph node. It is in this package because the constructors of the stubbed Jenkins classes are
+ * package-private.
+ */
 public final class FakeNode extends BlockStartNode {
     private final boolean isBranch;
     private final List<FakeNode> enclosing;

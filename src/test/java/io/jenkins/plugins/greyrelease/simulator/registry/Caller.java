@@ -13,7 +13,7 @@ import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Sends single requests to one stand-in in virtual time and waits for each. */
+/** Sends requests to one fake registry in virtual time, and waits for each response. */
 final class Caller {
     private final VirtualTime time;
     private final HttpClient client;
@@ -59,7 +59,7 @@ final class Caller {
         return await(client.sendAsync(request.build(), BodyHandlers.ofString()));
     }
 
-    /** @throws CompletionException as the future does */
+    /** @throws CompletionException if the future fails */
     <T> T await(CompletableFuture<T> future) {
         if (!time.runUntil(future::isDone, time.elapsed().plus(Duration.ofHours(9)))) {
             throw new AssertionError("no answer comes");

@@ -9,7 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** The question that {@code k9s} asks in protobuf. */
+/** Tests decoding of the access review that {@code k9s} sends as protobuf. */
 class ProtobufReviewTest {
 
     private static byte[] field(int number, byte[]... values) {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a served cluster does about fields that are unknown or come twice. */
+/** Tests how a served cluster handles unknown and duplicate fields. */
 class SentObjectTest {
 
     private static final byte[] BODY =

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pod templates as people write them, against the words of Kubernetes' own validation. */
+/** Checks that typical errors in pod templates produce the same messages as Kubernetes' own validation. */
 class PodRulesTest {
 
     private final ApiServer server = new Given().server;

@@ -134,7 +134,7 @@ class ApprovalRunTest {
         assertThat(host.log).contains("the vote of bob does not count any more: bob is not among the approvers");
     }
 
-    /** As the threads of two requests do it. */
+    /** Simulates two concurrent HTTP requests. */
     @Test
     @Scenario("two approvals at the same moment")
     void ofTwoVotesAtTheSameMomentBothCountOnce() throws Exception {
@@ -310,7 +310,7 @@ class ApprovalRunTest {
         assertThat(outcome(end).message()).isEqualTo("rejected by bob: wrong day");
     }
 
-    /** The port that a ticket's approval comes through. */
+    /** Ticket approvals use this same interface. */
     @Test
     void otherSourcesVoteByTheSameRulesAndAreLeftWhenItIsDecided() {
         List<String> watched = new ArrayList<>();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Votes that are given by buttons in a chat. */
+/** Tests votes cast with buttons in a chat. */
 class ClickedVoteTest {
     private static final Map<String, Object> TWO = Map.of("message", "Go on?", "approvers", "ops", "quorum", 2);
     private static final Map<String, String> ACCOUNTS = Map.of("U1", "alice", "U2", "bob", "U3", "nobody-here");
@@ -92,7 +92,7 @@ class ClickedVoteTest {
         assertThat(end.join().status()).isEqualTo(Status.ABORTED);
     }
 
-    /** Slack, or somebody between, may send a request again. */
+    /** Slack or an intermediary may resend a request. */
     @Test
     void theSameClickTwiceIsOneVote() {
         SlackClick once = click("U1", true, run.approval().code());

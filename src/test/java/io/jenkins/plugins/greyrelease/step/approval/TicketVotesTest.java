@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Votes that are given by moving a change ticket. */
+/** Tests votes cast by changing the status of a change ticket. */
 class TicketVotesTest {
     private static final Map<String, Object> TWO =
             Map.of("message", "Go on?", "approvers", "ops", "quorum", 2, "separateDuties", true, "issue", "CHG-12");

@@ -40,7 +40,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** With two clusters behind one Prometheus, in which each container has used half of what it requests. */
+/** Uses two clusters that share one Prometheus. Each container has used half of its resource requests. */
 class CapacityAdviceRunTest {
     private static final String URL = "https://prometheus.example";
 
@@ -50,10 +50,10 @@ class CapacityAdviceRunTest {
     private final StandInMetrics metrics = new StandInMetrics(time, this::pods, Set.of());
     private int asked;
     private boolean partial;
-    /** How long Prometheus takes for an answer. */
+    /** The response time of Prometheus. */
     private Duration late = Duration.ZERO;
 
-    /** Answers after {@link #late}. */
+    /** Delays each response by {@link #late}. */
     private final class LateNetwork extends AsyncClient {
         private final FakeNetwork network = new FakeNetwork(time).with(URL, call -> {
             asked++;
@@ -109,7 +109,7 @@ class CapacityAdviceRunTest {
         granted.in(server("b"), Rbac.ANY);
         StepOutcome outcome = run(Map.of("report", List.of("all.csv", "all.HTML")));
         assertThat(outcome.status()).as(outcome.message()).isEqualTo(Status.SUCCESS);
-        // ten pods in each cluster, from 100m to 50m
+        // Ten pods in each cluster go from 100m to 50m.
         assertThat(outcome.result())
                 .containsEntry("savedCores", "1")
                 .containsEntry("tooSmall", List.of())

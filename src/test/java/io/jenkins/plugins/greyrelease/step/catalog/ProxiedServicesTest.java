@@ -45,8 +45,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every system wants a login, and so does the proxy before it. Each trial runs in a Java of its own, since Java reads
- * only once whether it may tell a proxy a password.
+ * Tests services that require credentials, behind a proxy that also requires them. Each trial runs in its own JVM,
+ * because Java reads the setting that allows proxy passwords only once.
  */
 class ProxiedServicesTest {
     private static final String SECRET = "signs notifications";
@@ -104,7 +104,7 @@ class ProxiedServicesTest {
     }
 
     /**
-     * Asks every system over http and https, and prints what came of it; also to be started by hand, on another Java.
+     * Calls every service over HTTP and HTTPS and prints the results. Can also be run manually on another Java version.
      */
     public static void main(String[] args) throws Exception {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
@@ -129,7 +129,7 @@ class ProxiedServicesTest {
         System.exit(0);
     }
 
-    /** All systems at one address. Each wants to know who comes, and none may see what the proxy was told. */
+    /** Serves all services at one URL. Each requires authentication, and none may receive the proxy's credentials. */
     private static final class Sites {
         private final StandInJira jira;
         private final StandInReceiver receiver;
@@ -170,7 +170,7 @@ class ProxiedServicesTest {
         }
     }
 
-    /** Calls to all systems at one address. */
+    /** Calls all services at one URL. */
     private static final class Trial {
         private final LiveScheduler scheduler;
         private final Supplier<HttpClient.Builder> builders;
@@ -178,7 +178,7 @@ class ProxiedServicesTest {
 
         Trial(PasswordProxy proxy, LiveScheduler scheduler, LoopbackSite site) {
             this.scheduler = scheduler;
-            // as Jenkins makes it where its proxy has a user
+            // Jenkins configures the client this way if its proxy has a user name.
             this.builders = () -> HttpClient.newBuilder()
                     .proxy(ProxySelector.of(proxy.address()))
                     .authenticator(PasswordProxy.authenticator());

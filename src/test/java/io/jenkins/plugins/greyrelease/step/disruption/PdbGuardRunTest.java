@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** {@code pdbGuard} on simulated clusters, each with ten pods of {@code cart} and a budget of 25 % over them. */
+/** Tests {@code pdbGuard} on simulated clusters, each with ten pods of {@code cart} and a disruption budget of 25%. */
 class PdbGuardRunTest {
     private final VirtualTime time = new VirtualTime();
     private final StandaloneClusters simulation = FakeHost.clusters(time, "shop/cart");

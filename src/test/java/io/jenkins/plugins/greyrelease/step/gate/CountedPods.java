@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.time.Instant;
 import java.util.List;
 
-/** Pods whose requests {@code metricGate} compares: two old ones, a new one, and one of another app. */
+/** Pods for {@code metricGate} tests: two of the old version, one of the new version, and one of another app. */
 final class CountedPods {
     private CountedPods() {}
 
@@ -17,7 +17,7 @@ final class CountedPods {
                 pod("cart-admin-5c9f7d4b6-pqrst", "admin:v1", now));
     }
 
-    /** One that began half a minute before. */
+    /** Creates a pod that started 30 seconds before {@code now}. */
     static Pod pod(String name, String image, Instant now) {
         return new PodBuilder()
                 .withNewMetadata()

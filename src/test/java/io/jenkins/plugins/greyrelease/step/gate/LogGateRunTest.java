@@ -41,7 +41,7 @@ class LogGateRunTest {
         host.variables.put("GREY_SELECTOR", runs("cart-x7f2a", 2, "cart:v2"));
     }
 
-    /** The selector of its pods. */
+    /** Creates a Deployment and returns the selector of its pods. */
     private String runs(String name, int pods, String image) {
         cluster.server()
                 .create(

@@ -118,7 +118,7 @@ class MetricGateRunTest {
         assertThat(host.log).anyMatch(line -> line.contains("503") && line.endsWith("; retrying"));
     }
 
-    /** Until it asks. */
+    /** Runs the gate until it requests approval. */
     private CompletableFuture<StepOutcome> asking(TaskRunner work) {
         CompletableFuture<StepOutcome> outcome = work.start();
         time.runUntil(() -> !host.asked.isEmpty(), time.elapsed().plus(Duration.ofHours(2)));

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code metricGate} on each kind of server that there is, in order and in trouble. */
+/** Tests {@code metricGate} with each kind of metrics server, with both correct and faulty responses. */
 class MetricSourcesTest {
     private static final String URL = "https://metrics.example";
     private static final Duration TROUBLE = Duration.ofMinutes(3);
@@ -57,14 +57,14 @@ class MetricSourcesTest {
     private final List<HttpCall> calls = new ArrayList<>();
     private UnaryOperator<HttpReply> edit = reply -> reply;
 
-    /** What can be wrong with an answer. */
+    /** The faults that can be injected into a response. */
     private enum Trouble {
         LATE(reply -> reply),
         UNAUTHORIZED(reply -> HttpReply.of(401)),
         NOTHING(reply -> HttpReply.of(200)),
         EMPTY(reply -> body("{}")),
         HALF(reply -> body(text(reply).substring(0, text(reply).length() / 2))),
-        /** Some of the storage behind it did not answer. */
+        /** A partial response, because part of the server's storage was unavailable. */
         PART(reply -> body(text(reply)
                 .replace("\"failed\":0", "\"failed\":1")
                 .replace("\"status\":\"success\"", "\"status\":\"success\",\"isPartial\":true")
@@ -91,7 +91,7 @@ class MetricSourcesTest {
         }
     }
 
-    /** Answers a minute late for a while. */
+    /** Delays responses by a minute until a given time. */
     private final class LateNetwork extends AsyncClient {
         private final FakeNetwork network;
         private final Duration until;

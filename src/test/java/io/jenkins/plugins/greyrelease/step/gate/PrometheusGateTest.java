@@ -98,7 +98,7 @@ class PrometheusGateTest {
             return this;
         }
 
-        /** The gate is for the first cluster. */
+        /** Sets the fleet. The gate runs for its first cluster. */
         Scenario fleet(String clusters) {
             fleet = FleetReader.read("fleet.yaml", "clusters: " + clusters).clusters();
             return this;

@@ -36,11 +36,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The gate over the history of a real Prometheus, beside a threshold; {@code testbed/prometheus/start} runs this. */
+/**
+ * Replays the gate over history in a real Prometheus, and compares it with a fixed threshold.
+ * {@code testbed/prometheus/start} runs this test.
+ */
 class RealPrometheusTest {
     private static final int EQUAL = 1000;
     private static final int WORSE = 200;
-    /** With a rate of 1 %, 1,000 releases have more than 21 alarms once in 1,000 such runs. */
+    /** At a false alarm rate of 1%, only one in 1,000 runs of 1,000 releases exceeds 21 alarms. */
     private static final int BOUND = 21;
 
     private static final int AT_ONCE = 8;
@@ -153,7 +156,7 @@ class RealPrometheusTest {
                 what, alarms, EQUAL, sorted.size(), WORSE, sorted.isEmpty() ? 0 : sorted.get(sorted.size() / 2));
     }
 
-    /** What a look shows to somebody who knows the new version alone: its share of errors in the last minute. */
+    /** A reading of the new version alone: its error rate in the last minute. */
     private record Look(double errors, long requests) {}
 
     private static List<Look> looks(RecordedRelease release) {
@@ -169,7 +172,7 @@ class RealPrometheusTest {
         return looks;
     }
 
-    /** The limit is chosen by what the releases show afterwards, which nobody knows before: none can do better. */
+    /** The thresholds are chosen with hindsight from these releases, so no real threshold could do better. */
     private static void threshold(List<RecordedRelease> equal, List<RecordedRelease> worse, int sameStops) {
         List<Double> highest = highest(equal);
         limit("limit with as few false alarms", highest.get(EQUAL - 1 - EQUAL / 100), equal, worse);

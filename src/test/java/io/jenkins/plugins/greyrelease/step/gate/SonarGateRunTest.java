@@ -72,7 +72,7 @@ class SonarGateRunTest {
         StepOutcome outcome = run(Map.of());
         assertThat(outcome.status()).isEqualTo(Status.FAILURE);
         assertThat(outcome.message()).contains("the quality gate of cart", "ERROR");
-        // the server has forgotten the older task
+        // The server has deleted the older task.
         host.files.put("target/sonar/report-task.txt", "projectKey=cart\nceTaskId=AX-task-99");
         assertThat(run(Map.of()).status()).isEqualTo(Status.FAILURE);
     }
@@ -203,7 +203,7 @@ class SonarGateRunTest {
                 .hasMessageContaining("pullRequest: '1': is of a branch of its own")
                 .hasMessageContaining("timeout: 0: must be more than 0")
                 .hasMessageContaining("onFailure: 'ignore'");
-        // it asks nobody, as metricGate and logGate can
+        // Unlike metricGate and logGate, sonarGate cannot request approval.
         assertThatThrownBy(() -> SonarGateArgs.from(Map.of("onFailure", "ask")))
                 .hasMessageContaining("onFailure: 'ask'");
         assertThatThrownBy(() -> SonarGateArgs.from(Map.of("task", "AX1", "branch", "a")))

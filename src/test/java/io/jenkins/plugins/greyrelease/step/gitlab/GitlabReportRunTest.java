@@ -35,7 +35,7 @@ class GitlabReportRunTest {
         return outcome.join();
     }
 
-    /** Nobody listens at its address: the step does not ask. */
+    /** Configures an unreachable GitLab, which is enough because the step sends no request. */
     private void configured() {
         RetryingClient client = new RetryingClient(new FakeNetwork(time), time, host.ids(), RetryPolicy.USUAL);
         GitLab gitlab = new GitLab("https://gitlab.example", ServiceLogin.Anonymous::new, client);

@@ -67,7 +67,7 @@ class HpaPolicyRunTest {
                 .toList();
     }
 
-    /** Names and specs: an HPA's status is the cluster's own business. */
+    /** Returns the names and specs of all HPAs. The status is omitted because the cluster changes it. */
     private List<String> versions() {
         return all().stream()
                 .map(each -> each.getMetadata().getName() + " " + each.getSpec())

@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** One image, the registry it was tested in, one for production, and one in each of four data centres behind that. */
+/** Uses one image, a test registry, a production registry, and four data centre registries downstream of production. */
 class HarborSyncRunTest {
     private static final List<String> CENTRES = List.of("gd9", "bj1", "nh", "sh2");
 
@@ -69,7 +69,7 @@ class HarborSyncRunTest {
         });
     }
 
-    /** At docker.io is a website; the account's password does not go there. */
+    /** The host docker.io serves a website, so the account's password must not be sent there. */
     @Test
     void asksDockerHubOnlyWhereItsRegistryAnswers() {
         StandInRegistry hub = net.add("hub", "https://registry-1.docker.io").open();

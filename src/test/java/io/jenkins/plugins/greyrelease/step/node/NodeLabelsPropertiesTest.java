@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs two {@code nodeLabels} steps at once, beside a release and other clients, kills them at random writes, and
+ * Runs two {@code nodeLabels} steps concurrently with a release and other clients, kills them at random writes, and
  * checks every write against the rules in the manual. More seeds: {@code -Dgrey.nodeSeeds=2000}.
  */
 class NodeLabelsPropertiesTest {
@@ -169,7 +169,7 @@ class NodeLabelsPropertiesTest {
             }
         }
 
-        /** @param node of a pod; empty for others */
+        /** @param node the pod's node; empty for other kinds */
         private record Need(String kind, String name, String pool, String node) {}
 
         private static Optional<Need> need(HasMetadata object) {

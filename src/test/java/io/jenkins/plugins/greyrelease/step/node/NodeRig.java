@@ -70,7 +70,7 @@ final class NodeRig {
         return server(cluster).list(Kind.NODE, null, null);
     }
 
-    /** The label of a node such as a-node-1; empty if it has none. */
+    /** Returns a label of a node such as a-node-1, or an empty string if the label is absent. */
     String label(String node, String key) {
         return NodeChange.labels(server(node.substring(0, 1)).get(Kind.NODE, null, node))
                 .getOrDefault(key, "");
@@ -105,7 +105,7 @@ final class NodeRig {
         return future.join();
     }
 
-    /** Can run releases, and generates ids that differ between processes. */
+    /** A host that can run releases, and generates IDs that differ between processes. */
     private final class Host extends FakeHost {
         Host(Fleet fleet, Scheduler scheduler) {
             super(fleet, scheduler);

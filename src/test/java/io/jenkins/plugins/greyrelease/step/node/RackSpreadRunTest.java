@@ -52,7 +52,7 @@ class RackSpreadRunTest {
         return simulation.fleet().cluster(cluster).server();
     }
 
-    /** The nodes get their racks after the pods: nearly all are on the first one. */
+    /** Assigns racks after the pods are scheduled, with all nodes but one in the first rack. */
     private void label(String cluster) {
         List<Node> nodes = server(cluster).list(Kind.NODE, null, null);
         for (int i = 0; i < nodes.size(); i++) {

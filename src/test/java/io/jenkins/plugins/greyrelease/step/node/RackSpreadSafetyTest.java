@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** The rules of {@code rackSpread(apply:)} in the manual. More seeds: {@code -Dgrey.rackSeeds=500}. */
+/** Checks the rules that the manual states for {@code rackSpread(apply:)}. More seeds: {@code -Dgrey.rackSeeds=500}. */
 class RackSpreadSafetyTest {
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String REQUIRED = "topologySpreadConstraints: [{topologyKey: " + ZONE

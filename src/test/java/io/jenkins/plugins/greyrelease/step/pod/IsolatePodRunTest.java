@@ -33,7 +33,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** {@code isolatePod} on simulated clusters, each with ten pods of {@code cart}, a Service and a budget over them. */
+/**
+ * Tests {@code isolatePod} on simulated clusters, each with ten pods of {@code cart}, a Service and a disruption
+ * budget.
+ */
 class IsolatePodRunTest {
     private static final LabelSelector CART = Selector.of(Map.of("app", "cart"));
 
@@ -58,7 +61,7 @@ class IsolatePodRunTest {
         return isolateAgain(more);
     }
 
-    /** With what the step has kept. */
+    /** Runs the step with the state that it stored earlier. */
     private StepOutcome isolateAgain(Map<String, Object> more) {
         Map<String, Object> given = new HashMap<>(Map.of("app", "cart", "namespace", "shop", "pod", "worst"));
         given.putAll(more);
@@ -67,7 +70,7 @@ class IsolatePodRunTest {
         return outcome.join();
     }
 
-    /** As its kubelet would say it. */
+    /** Sets a pod's restart count as its kubelet would, and returns the pod's name. */
     private String restarted(String cluster, int times) {
         Pod pod = pods(cluster).get(4);
         server(cluster)

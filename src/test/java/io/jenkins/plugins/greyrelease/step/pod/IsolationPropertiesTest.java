@@ -176,7 +176,7 @@ class IsolationPropertiesTest {
         final Rig rig;
         final ApiServer server;
         final List<String> violations = new ArrayList<>();
-        /** The ready pods that the app's disruption budget demands. */
+        /** The number of ready pods that the app's disruption budget requires. */
         int minAvailable;
 
         private int runs;
@@ -349,7 +349,9 @@ class IsolationPropertiesTest {
             return world.isolated().size();
         }
 
-        /** Stops right after a write of the release, where races are, or after a while if there is none. */
+        /**
+         * Advances to just after a write of the release, where races occur, or for a random time if there is no write.
+         */
         private void advanceToSomeEvent() {
             int events = world.rig.log.size() + 1 + random.nextInt(6);
             world.rig.time.runUntil(

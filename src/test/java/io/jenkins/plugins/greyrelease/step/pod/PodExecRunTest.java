@@ -36,7 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code podExec} on simulated clusters, each with ten pods of {@code cart} whose containers run no programs. */
+/** Tests {@code podExec} on simulated clusters, each with ten pods of {@code cart} whose containers run no programs. */
 class PodExecRunTest {
     private final VirtualTime time = new VirtualTime();
     private final StandaloneClusters simulation = FakeHost.clusters(time, "shop/cart");
@@ -75,7 +75,7 @@ class PodExecRunTest {
     void aNeighbourWithTheSameLabelsIsLeftAloneAlsoAfterReleases() {
         Rig rig = new Rig(1, "a").app("cart", 3).settled();
         rig.end(rig.start(rig.specs("cart", Rig.rest()).build()));
-        // Its name looks like that of a canary of cart.
+        // The neighbour's name looks like that of a canary of cart.
         Deployment neighbour = new DeploymentBuilder(Rig.deployment("cart", 2, "admin:v1"))
                 .editMetadata()
                 .withName("cart-admin")
@@ -183,7 +183,7 @@ class PodExecRunTest {
                 .isEqualTo(Status.SUCCESS);
     }
 
-    /** Cluster a, in which each command runs until the test completes it. */
+    /** Returns a host for cluster a, in which each command runs until the test completes it. */
     private FakeHost withSlowCommands(List<CompletableFuture<PodCommand.Result>> commands) {
         FleetMember member = simulation.fleet().fleet().member("a").orElseThrow();
         Cluster slow = (Cluster) Proxy.newProxyInstance(

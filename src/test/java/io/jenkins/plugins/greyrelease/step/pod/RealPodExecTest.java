@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Commands in pods, and their logs, through real API servers; the pods are processes of the testbed's machine. */
+/** Tests exec and pod logs through real API servers. The pods are processes on the testbed's machine. */
 @OnRealClusters
 class RealPodExecTest {
     private static final Map<String, String> CART = Map.of("app", "cart");
